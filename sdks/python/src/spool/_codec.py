@@ -2,6 +2,7 @@
 
 import dataclasses
 import json
+import logging
 import sys
 from datetime import date, time, timedelta
 from decimal import Decimal
@@ -10,9 +11,11 @@ from typing import Protocol
 from uuid import UUID
 
 from . import _checks, _durations, _json, _pydantic
-from ._convert import MismatchError, Mode, UnsupportedError, check_readable, convert, has_paired
+from ._convert import Mode, check_readable, convert, has_paired, name_of, skipped_paths
+from ._pydantic import MismatchError
 
 _decoder = json.JSONDecoder(parse_float=Decimal)
+_warnings: dict[object, object] = {}
 
 
 class Codec(Protocol):
@@ -43,11 +46,13 @@ class JsonCodec:
     In a field of the type Any, it becomes a float if its value survives that.
 
     Outside pydantic's models, the codec calls no serializer in `Annotated`. So it skips the
-    validators of an annotation that has a serializer, and checks only the constraints.
+    validators of an annotation that has a serializer, and logs one warning. The constraints still
+    apply, and an `AfterValidator` can still refuse the value.
 
     Args:
         expect_serialized: Pass True to apply those validators, if your producers write the
-            serialized form, such as cents. False skips them, without the worker's warning.
+            serialized form, such as cents. False skips them without a warning, except in a
+            field that does not fit its type without them.
     """
 
     # A subclass need not call `__init__`.
@@ -71,7 +76,7 @@ class JsonCodec:
         Raises TypeError if the fault is in the annotation.
         """
         try:
-            return _read(_decoder.decode(text), annotation, bool(self.expect_serialized))
+            return _read(_decoder.decode(text), annotation, self.expect_serialized)
         except ArithmeticError as error:
             raise ValueError("A number is out of range.") from error
         except ValueError:
@@ -79,17 +84,51 @@ class JsonCodec:
             raise
 
 
-def _read(value: object, annotation: object, expects_serialized: bool) -> object:
+def _read(value: object, annotation: object, expect_serialized: bool | None) -> object:
+    if expect_serialized or not has_paired(annotation):
+        return convert(value, annotation, "$", Mode(bool(expect_serialized)))
+    is_open = expect_serialized is None
     try:
-        return convert(value, annotation, "$", Mode(expects_serialized))
-    except (MismatchError, UnsupportedError) as misfit:
-        if expects_serialized or not has_paired(annotation):
-            raise
+        read = convert(value, annotation, "$", Mode())
+    except MismatchError as misfit:
         # The encoder writes no such JSON, so it can only be the serialized form.
         try:
-            return convert(value, annotation, "$", Mode(expects_serialized=True))
+            read = convert(value, annotation, "$", Mode(is_open, per_field=not is_open))
         except (TypeError, AttributeError):
             raise misfit from None
+        if is_open and is_first_warning("serialized", annotation):
+            logging.getLogger("spool").warning(
+                "A value fits %s only in its serialized form, so all its validators apply, in "
+                "every field. If your producers write that form, use JsonCodec("
+                "expect_serialized=True). Pass False to decide for each field.",
+                name_of(annotation),
+            )
+    else:
+        if is_open and is_first_warning("skipped", annotation):
+            warn_of_skipped(f"The codec for {name_of(annotation)}", annotation)
+    return read
+
+
+def is_first_warning(topic: str, annotation: object) -> bool:
+    """True once in a process, because `verify_push` makes a codec for each request."""
+    mark = object()
+    try:
+        return _warnings.setdefault((topic, annotation), mark) is mark
+    except TypeError:
+        # The metadata in Annotated can be any object.
+        return _warnings.setdefault((topic, repr(annotation)), mark) is mark
+
+
+def warn_of_skipped(reader: str, annotation: object) -> None:
+    if paths := skipped_paths(annotation):
+        is_first_warning("skipped", annotation)
+        logging.getLogger("spool").warning(
+            "%s skips the validators at %s, because they have a serializer that Spool's client "
+            "does not call. If your producers write the serialized form, use "
+            "JsonCodec(expect_serialized=True). Otherwise pass False to end this warning.",
+            reader,
+            ", ".join(paths),
+        )
 
 
 def _simplify(value: object) -> object:

@@ -72,6 +72,14 @@ def converts(item: object) -> bool:
     return _pydantic.is_known(item) and not _is_a(item, *_NOT_CONVERTING)
 
 
+def after_validators(annotation: object) -> list[object]:
+    return [item for item in of(annotation) if _is_a(item, "AfterValidator")]
+
+
+def has_serializer_method(annotation: object) -> bool:
+    return any(item is _SERIALIZED for item in get_args(annotation)[1:])
+
+
 @cached
 def has_serializer(annotation: object) -> bool:
     """Whether pydantic would write the value in another form, which `JsonCodec` does not."""

@@ -7,16 +7,18 @@ import math
 import typing
 from collections import abc
 from contextlib import suppress
+from copy import deepcopy
 from datetime import date, time, timedelta
 from decimal import Decimal
 from enum import Enum
 from functools import lru_cache
-from types import NoneType, UnionType
+from types import GenericAlias, NoneType, UnionType
 from typing import Annotated, Literal, NamedTuple, TypeVar, get_args, get_origin, get_type_hints
 from uuid import UUID
 
 from . import _constraints, _durations, _pydantic
 from ._json import portable_time, with_floats
+from ._pydantic import MismatchError
 
 _COLLECTIONS: dict[object, abc.Callable[[list[object]], object]] = {
     list: list,
@@ -42,14 +44,23 @@ class Mode(NamedTuple):
     in_field: bool = False
     below_serializer: bool = False
     """Whether the alias, union or collection around the annotation has a serializer."""
-
-
-class MismatchError(ValueError):
-    """The JSON has another shape than the annotation, whatever the constraints say."""
+    below_pydantic: bool = False
+    """Whether pydantic would read the value, if no validator in or beside it had to be skipped."""
+    per_field: bool = False
+    """Whether a value that does not fit its type gets its own validators after all."""
+    runs_checks: bool = True
+    """Whether a skipped `AfterValidator` can refuse a value."""
 
 
 class UnsupportedError(TypeError):
     """The annotation has a class that only a validator can build."""
+
+
+class _CheckError(Exception):
+    """Carries the error of a skipped validator to the annotation or class with the serializer."""
+
+    def __init__(self, error: Exception) -> None:
+        self.error = error
 
 
 def name_of(annotation: object) -> str:
@@ -62,6 +73,8 @@ def convert(value: object, annotation: object, path: str, mode: Mode) -> object:
         return value
     if annotation is type(value) or _is_any(annotation):
         return with_floats(value) if mode.in_field else value
+    if mode.below_pydantic and mode.per_field and not has_paired(annotation, mode.below_serializer):
+        return _pydantic.load(value, annotation, path, by_name=True)
     kind: object = get_origin(annotation) or annotation or NoneType
     arguments: tuple[object, ...] = get_args(annotation)
     if kind in (UnionType, typing.Union):
@@ -86,7 +99,8 @@ def convert(value: object, annotation: object, path: str, mode: Mode) -> object:
     if _is_record(kind):
         return _record(value, kind, annotation, path, mode)
     if kind in _COLLECTIONS:
-        if not isinstance(value, list):
+        # A validator around the collection can return a tuple or a set.
+        if not isinstance(value, list | tuple | set | frozenset):
             raise _mismatch(value, annotation, path)
         if kind is not tuple or not arguments or ... in arguments:
             arguments = (arguments[:1] or (object,)) * len(value)
@@ -107,18 +121,93 @@ def convert(value: object, annotation: object, path: str, mode: Mode) -> object:
         return _scalar(value, kind, path)
     if _pydantic.is_known(kind):
         return _pydantic.load(value, annotation, path)
+    if mode.below_pydantic:
+        return _other_class(value, kind, annotation, path, mode)
     raise _unsupported(kind, path)
 
 
+def _other_class(value: object, kind: type, annotation: object, path: str, mode: Mode) -> object:
+    """Builds a class that only pydantic knows, such as a NamedTuple or a deque."""
+    if not has_paired(annotation, mode.below_serializer):
+        try:
+            return _pydantic.load(value, annotation, path, by_name=True)
+        except ValueError as error:
+            raise MismatchError(str(error)) from None
+        except (TypeError, RuntimeError) as error:
+            raise _unsupported(kind, path) from error
+    if _is_named_tuple(kind):
+        names = [name for name, _, _ in _fields(kind)]
+        if isinstance(value, list | tuple) and len(value) <= len(names):
+            value = dict(zip(names, value, strict=False))
+        return _record(value, kind, annotation, path, mode)
+    arguments = (*get_args(annotation), object)[:2]
+    plain = GenericAlias(dict if issubclass(kind, abc.Mapping) else list, arguments)
+    return _pydantic.validate(convert(value, plain, path, mode), kind, path)
+
+
 def _annotated(value: object, annotation: object, path: str, mode: Mode) -> object:
+    if mode.expects_serialized:
+        return _constrained(value, annotation, path, mode)
+    read = _skipping if _is_paired(annotation, mode.below_serializer) else _constrained
+    inner = (
+        mode._replace(below_serializer=True) if _constraints.has_serializer(annotation) else mode
+    )
+    try:
+        return read(value, annotation, path, inner)
+    except _CheckError as check:
+        converted = read(value, annotation, path, inner._replace(runs_checks=False))
+        if _pydantic.survives_round_trip(converted, annotation):
+            return converted
+        if mode.below_serializer or _constraints.has_serializer_method(annotation):
+            raise
+        raise check.error from None
+
+
+def _skipping(value: object, annotation: object, path: str, mode: Mode) -> object:
+    """The encoder calls no serializer, so a validator would undo what was never done."""
+    declared = _constraints.of(annotation)
+    kept = [item for item in declared if not _constraints.converts(item)]
+    try:
+        converted = _constrained(value, annotation, path, mode._replace(below_pydantic=False), kept)
+    except UnsupportedError:
+        if not mode.below_pydantic and not _constraints.need_input(declared):
+            raise
+        try:
+            return _constrained(value, annotation, path, mode._replace(below_pydantic=True))
+        except ValueError as error:
+            if has_paired(get_args(annotation)[0], mode.below_serializer):
+                raise
+            # Another member of a union may fit in its serialized form.
+            raise MismatchError(str(error)) from None
+    except MismatchError:
+        if not mode.per_field:
+            raise
+        if mode.below_pydantic:
+            return _pydantic.load(value, annotation, path, by_name=True)
+        return convert(value, annotation, path, Mode(True, mode.in_field))
+    if mode.runs_checks and (refusal := _refusal(converted, annotation, path)):
+        raise _CheckError(refusal)
+    return converted
+
+
+def _refusal(value: object, annotation: object, path: str) -> Exception | None:
+    """What a skipped `AfterValidator` raises. It gets a copy, as it may convert in place."""
+    checks = _constraints.after_validators(annotation)
+    # A check can be meant for the value, or for what the validator before it returns.
+    for chain in [[check] for check in checks] + ([checks] if checks[1:] else []):
+        try:
+            _constraints.apply(chain, deepcopy(value), path)
+        except Exception as error:
+            if not _pydantic.is_misuse(error):
+                return error
+    return None
+
+
+def _constrained(
+    value: object, annotation: object, path: str, mode: Mode, kept: list[object] | None = None
+) -> object:
     base, declared = get_args(annotation)[0], _constraints.of(annotation)
-    constraints = declared
-    if not mode.expects_serialized:
-        if _is_paired(annotation, mode.below_serializer):
-            # The encoder calls no serializer, so a validator would undo what was never done.
-            constraints = [item for item in declared if not _constraints.converts(item)]
-        if _constraints.has_serializer(annotation):
-            mode = mode._replace(below_serializer=True)
+    constraints = declared if kept is None else kept
     if _constraints.skip_validation(constraints) and _fits(value, base, mode):
         # Pydantic would skip the conversion too, and leave a date as a string.
         return convert(value, base, path, mode)
@@ -149,11 +238,14 @@ def _load(value: object, annotation: object, path: str, mode: Mode) -> object:
     base = get_args(annotation)[0]
     if mode.expects_serialized or not has_paired(base, mode.below_serializer):
         return _pydantic.load(value, annotation, path, by_name=True)
+    mode = mode._replace(below_pydantic=True)
     constraints = _constraints.without_reading(_constraints.of(annotation))
     if not _constraints.need_input(constraints):
         return _checked(convert(value, base, path, mode), constraints, annotation, path, mode)
     reader = _constraints.Reader(_Conversion(base, mode))
-    return _pydantic.validate(value, _constraints.annotated(object, [reader, *constraints]), path)
+    readable = _constraints.annotated(object, [reader, *constraints])
+    # A validator may change its input, which a second reading would then get.
+    return _pydantic.validate(deepcopy(value), readable, path)
 
 
 @dataclasses.dataclass(frozen=True)
@@ -165,6 +257,19 @@ class _Conversion:
 
     def __call__(self, value: object) -> object:
         return convert(value, self.annotation, "$", self.mode)
+
+
+@dataclasses.dataclass(frozen=True)
+class _Check:
+    """Stands for the skipped validators in the annotation that a user's codec gets."""
+
+    annotation: object
+
+    def __call__(self, value: object) -> object:
+        refusal = _refusal(value, self.annotation, "$")
+        if refusal and not _pydantic.survives_round_trip(value, self.annotation):
+            raise refusal
+        return value
 
 
 def _checked(
@@ -257,7 +362,7 @@ def _paired(
         if same := _same_value(annotation):
             below = below_serializer or _constraints.has_serializer(annotation)
             parts = [(part, path, below) for part in same]
-        elif isinstance(kind, type) and _is_record(kind):
+        elif isinstance(kind, type) and (_is_record(kind) or _is_named_tuple(kind)):
             parts = [(_bind(h, annotation), f"{path}.{n}", False) for n, h, _ in _fields(kind)]
         else:
             parts = [(part, f"{path}[]", below_serializer) for part in get_args(annotation)]
@@ -296,6 +401,10 @@ def without_paired(annotation: object, below_serializer: bool = False) -> object
     items = list(arguments[1:])
     if _is_paired(annotation, below_serializer) and _has_plain_form(annotation):
         items = [item for item in items if not _constraints.converts(item)]
+        if _constraints.after_validators(annotation) and not below_serializer:
+            from pydantic import AfterValidator
+
+            items.append(AfterValidator(_Check(annotation)))
     return _constraints.annotated(without_paired(arguments[0], below), items)
 
 
@@ -368,6 +477,10 @@ def _is_any(annotation: object) -> bool:
 
 def _is_record(kind: type) -> bool:
     return dataclasses.is_dataclass(kind) or hasattr(kind, "__required_keys__")
+
+
+def _is_named_tuple(kind: type) -> bool:
+    return issubclass(kind, tuple) and hasattr(kind, "_fields")
 
 
 def _unannotated(annotation: object) -> object:
@@ -455,6 +568,10 @@ def _union(value: object, options: tuple[object, ...], path: str, mode: Mode) ->
         aliases = {getattr(field, "serialization_alias", None) for field in names.values()}
         return len(value.keys() - names - aliases)
 
+    if mode.per_field:
+        # A member that fits as it is comes before one that needs its validators.
+        with suppress(MismatchError):
+            return _union(value, options, path, mode._replace(per_field=False))
     errors = []
     # A class with fewer fields can fit too, and would lose the others.
     for option in sorted((option for option in options if option is not NoneType), key=ignored):
@@ -467,15 +584,25 @@ def _union(value: object, options: tuple[object, ...], path: str, mode: Mode) ->
 
 
 def _record(value: object, kind: type, annotation: object, path: str, mode: Mode) -> object:
+    if type(value) is kind:
+        # A validator around a generic class has built it.
+        return value
     if not isinstance(value, dict):
         raise _mismatch(value, kind, path)
-    members, mode = {}, Mode(mode.expects_serialized, in_field=True)
-    for name, hint, required in _fields(kind):
-        if name in value:
-            bound = hint if annotation is kind else _bind(hint, annotation)
-            members[name] = convert(value[name], bound, f"{path}.{name}", mode)
-        elif required:
-            raise MismatchError(f"{path}.{name} is missing.")
+    members, mode = {}, mode._replace(in_field=True, below_serializer=False)
+    try:
+        for name, hint, required in _fields(kind):
+            if name in value:
+                bound = hint if annotation is kind else _bind(hint, annotation)
+                members[name] = convert(value[name], bound, f"{path}.{name}", mode)
+            elif required:
+                raise MismatchError(f"{path}.{name} is missing.")
+    except _CheckError as check:
+        # The serializer of the field is a method, which needs the instance.
+        record = _record(value, kind, annotation, path, mode._replace(runs_checks=False))
+        if _pydantic.survives_round_trip(record, annotation):
+            return record
+        raise check.error from None
     return kind(**members)
 
 
@@ -495,6 +622,9 @@ def _fields(kind: type) -> list[tuple[str, object, bool]]:
             if field.init
         ]
     fields = []
+    required = getattr(kind, "__required_keys__", None)
+    if required is None:
+        required = set(getattr(kind, "_fields", ())) - set(getattr(kind, "_field_defaults", ()))
     for name, hint in get_type_hints(kind, include_extras=True).items():
         # With postponed annotations, __required_keys__ does not know of these markers.
         marked = _unannotated(hint)
@@ -503,7 +633,7 @@ def _fields(kind: type) -> list[tuple[str, object, bool]]:
             parts = (*get_args(marked), *get_args(hint)[1:])
             fields.append((name, Annotated[parts] if parts[1:] else parts[0], marker == "Required"))
         else:
-            fields.append((name, hint, name in getattr(kind, "__required_keys__", ())))
+            fields.append((name, hint, name in required))
     return fields
 
 

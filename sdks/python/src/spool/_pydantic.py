@@ -6,6 +6,7 @@ Pydantic converts the values. Only a Decimal differs from its own JSON, which ha
 import json
 from collections.abc import Callable
 from contextlib import suppress
+from copy import deepcopy
 from decimal import Decimal
 from functools import lru_cache
 from typing import TYPE_CHECKING, TypedDict, cast, get_args
@@ -21,6 +22,10 @@ _LITERAL_ERRORS = ("literal_error", "union_tag_invalid")
 
 class _Names(TypedDict, total=False):
     by_name: bool
+
+
+class MismatchError(ValueError):
+    """The JSON has another shape than the annotation, whatever the constraints say."""
 
 
 class LiteralError(ValueError):
@@ -117,6 +122,8 @@ def validate(value: object, annotation: object, path: str, names: _Names | None 
     except ValidationError as error:
         reasons = [f"{'.'.join(map(str, (path, *e['loc'])))}: {e['msg']}." for e in error.errors()]
         # The original quotes the payload, which a codec may have decrypted.
+        if all(isinstance(e.get("ctx", {}).get("error"), MismatchError) for e in error.errors()):
+            raise MismatchError(" ".join(reasons)) from None
         is_literal = all(e["type"] in _LITERAL_ERRORS for e in error.errors())
         raise (LiteralError if is_literal else ValueError)(" ".join(reasons)) from None
 
@@ -129,7 +136,8 @@ def survives_round_trip(value: object, annotation: object) -> bool:
     """Whether the value is valid in the form that the annotation's serializer gives it."""
     with suppress(Exception):
         adapter = _adapter(annotation, get_args(annotation))
-        adapter.validate_json(adapter.dump_json(value, warnings=False))
+        text = adapter.dump_json(deepcopy(value), by_alias=True, round_trip=True, warnings=False)
+        adapter.validate_json(text)
         return True
     return False
 

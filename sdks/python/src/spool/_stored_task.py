@@ -86,7 +86,8 @@ def read_progress(codec: Codec, text: str) -> object:
 def read_result(codec: Codec, task_id: str, task: Fields, annotation: object) -> object:
     try:
         # No codec has written a missing result.
-        return (codec if "result" in task else JsonCodec()).decode(task.text("result"), annotation)
+        reader = codec if "result" in task else JsonCodec(expect_serialized=False)
+        return reader.decode(task.text("result"), annotation)
     except Exception as cause:
         raise SpoolError(
             "invalid_result",

@@ -7,8 +7,8 @@ from types import SimpleNamespace
 from typing import cast, get_args, get_origin, get_type_hints
 
 from .. import _checks, _constraints
-from .._codec import Codec, JsonCodec
-from .._convert import check_readable, has_paired, skipped_paths, underlying
+from .._codec import Codec, JsonCodec, warn_of_skipped
+from .._convert import check_readable, has_paired, underlying
 from .._task import Task, TaskView
 from .._types import T
 from .background import logger
@@ -111,15 +111,8 @@ class Route:
         """Only logs a payload that cannot be read, because the other handlers can work."""
         self.check_middleware()
         annotation = self.annotation
-        paths = ", ".join(skipped_paths(annotation))
-        if paths and getattr(codec, "expect_serialized", None) is None:
-            logger.warning(
-                "The handler %s skips the validators at %s, because they have a serializer that "
-                "Spool's client does not call. If your producers write the serialized form, use "
-                "JsonCodec(expect_serialized=True). Otherwise pass False to end this warning.",
-                self._name,
-                paths,
-            )
+        if getattr(codec, "expect_serialized", None) is None:
+            warn_of_skipped(f"The handler {self._name}", annotation)
         try:
             # Another codec may know more classes.
             if type(codec).decode is JsonCodec.decode:
