@@ -15,6 +15,7 @@ from spool import (
     JsonCodec,
     NewTask,
     NonRetryableError,
+    PauseLimitKeyError,
     RetryAfterError,
     SpoolError,
     Task,
@@ -46,6 +47,8 @@ class Order(Receipt):
     crash: bool | None = None
     followUpQueue: str | None = None
     fail: str | None = None
+    failUntil: str | None = None
+    pauseMs: int | None = None
     retryable: bool | None = None
     retryAfterMs: int | None = None
     returnFunction: bool | None = None
@@ -82,10 +85,13 @@ def finish(task: Task[Order]) -> Receipt | Callable[[], None]:
         os._exit(1)
     if order.followUpQueue is not None:
         task.follow_up(NewTask(order, type="next"), queue=order.followUpQueue)
-    if order.fail is None and order.returnFunction:
+    fails = order.fail is not None and (order.failUntil is None or is_missing(order.failUntil))
+    if not fails and order.returnFunction:
         return lambda: say(f"called {task.id} {task.lease_token}")
-    if order.fail is None:
+    if not fails:
         return Receipt(order.text, order.serial, order.amount)
+    if order.pauseMs is not None:
+        raise PauseLimitKeyError(order.fail, order.pauseMs / 1000)
     if order.retryable is False:
         raise NonRetryableError(order.fail)
     if order.retryAfterMs is not None:

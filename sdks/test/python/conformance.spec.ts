@@ -15,5 +15,5 @@ testConformance(
   'the Python library with plain code',
   program(),
   {},
-  /^(result|failures|slots-and-types|take-back|unstoppable-slot|sigterm-without-time|sigterm-early-return|sigterm-unstoppable|producer-.*)$/,
+  /^(result|failures|slots-and-types|take-back|unstoppable-slot|sigterm-without-time|sigterm-early-return|sigterm-unstoppable|pause-.*|producer-.*)$/,
 );

@@ -7,6 +7,7 @@ from ._definition import DefinedTask, TaskDefinition
 from ._errors import (
     InvalidPayloadError,
     NonRetryableError,
+    PauseLimitKeyError,
     RetryAfterError,
     SpoolError,
     TaskFailedError,
@@ -35,6 +36,7 @@ __all__ = [
     "JsonCodec",
     "NewTask",
     "NonRetryableError",
+    "PauseLimitKeyError",
     "QueueSettings",
     "RetryAfterError",
     "Schedule",

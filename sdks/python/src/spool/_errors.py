@@ -74,3 +74,22 @@ class RetryAfterError(Exception):
 
     def __str__(self) -> str:
         return str(self.args[0])
+
+
+class PauseLimitKeyError(RetryAfterError):
+    """Raise this in a handler to pause all tasks of the queue with the task's `limit_key`.
+
+    Use it when a partner refuses one customer, as with HTTP 429. The message is the reason of the
+    pause. The task uses up no attempt, and keeps its place in its thread. So a task whose handler
+    always raises this never dies, unless it has an expiry. The scope `work` is enough.
+
+    If the task has no limit key, or Spool refuses the pause, the attempt fails as with
+    `RetryAfterError`, and the worker logs one warning.
+
+    Attributes:
+        delay: The length of the pause in seconds, brought into the range from 1 second to 1 hour.
+    """
+
+    def __init__(self, message: str, delay: Duration) -> None:
+        super().__init__(message, delay)
+        self.delay = min(max(self.delay, 1), 3_600)

@@ -1,7 +1,8 @@
 """Clients for tests without a server, and a fixture for tests with one.
 
 A fake records enqueues, and runs a handler when you ask for it. Tasks pass the same checks and
-codec as with a real client. A fake does not order, delay, retry or deduplicate tasks.
+codec as with a real client. A fake does not order, delay, retry or deduplicate tasks. But after
+a `PauseLimitKeyError`, a wait runs a task of that limit key only when the pause has ended.
 """
 
 from __future__ import annotations
@@ -50,8 +51,9 @@ class _Fake(BaseClient):
         ]
 
     def clear(self) -> None:
-        """Forgets the enqueued tasks."""
+        """Forgets the enqueued tasks, and the pauses of their limit keys."""
         self._memory.entries.clear()
+        self._memory.pauses.clear()
 
     def outbox_rows(self, payload_type: type[T] | None = None) -> list[TaskView[T]]:
         """The tasks that wait in the outbox, in order."""

@@ -13,7 +13,7 @@ from shop.models import Order
 from shop.orders import pay, place
 from shop.tasks import REPORT, worker
 
-from spool import NewTask
+from spool import NewTask, PauseLimitKeyError
 from spool.django import async_client, client, outbox
 from spool.django.models import OutboxRow
 from spool.django.testing import fake_spool, real_spool
@@ -30,6 +30,14 @@ worker.handler("query")(lambda task: [Order.objects.count(), len(connection.quer
 async def count(task):
     await async_client.enqueue_defined(REPORT.task(None))
     return await Order.objects.acount()
+
+
+@worker.handler("call")
+def call(task):
+    Order.objects.create(customer="globex")
+    if Order.objects.count() == 1:
+        raise PauseLimitKeyError("HTTP 429", 1)
+    return task.attempt
 
 
 class InTransaction(TestCase):
@@ -114,6 +122,12 @@ class WithCommits(TransactionTestCase):
             assert client.find_tasks(tag=f"reminder-{order_id}")
             pay(order_id)
             assert not client.find_tasks(tag=f"reminder-{order_id}")
+
+    def test_a_pause_uses_no_attempt(self):
+        with real_spool(*ACCESS) as spool, self.assertNoLogs("spool", logging.WARNING):
+            task = client.enqueue("shop", NewTask(0, type="call", limit_key="k", max_attempts=1))
+            spool.drain()
+            assert (client.get_task(task.id).result, Order.objects.count()) == (1, 2)
 
     def test_a_log_handler_can_store_a_death(self):
         handler, logger = logging.Handler(logging.ERROR), logging.getLogger("spool")

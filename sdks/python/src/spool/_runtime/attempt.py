@@ -138,7 +138,10 @@ class Attempt(AttemptState):
         self.cancellation.close()
         ending = Ending.failure(error)
         ending.context = self._context
-        if self.cancellation.reason is None:
+        if ending.pause:
+            # It is a failure only if the key cannot be paused, which the caller finds out.
+            ending.context = copy_context() if self._context is None else self._context
+        elif self.cancellation.reason is None:
             log_failure(self._fields, ending)
         return ending
 

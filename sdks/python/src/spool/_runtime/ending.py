@@ -2,14 +2,22 @@
 
 from __future__ import annotations
 
+import re
 from contextvars import Context
 from dataclasses import dataclass
 
-from .._errors import InvalidPayloadError, NonRetryableError, RetryAfterError
+from .._errors import InvalidPayloadError, NonRetryableError, PauseLimitKeyError, RetryAfterError
 from .._json import Fields, present
 from .error_text import shorten, stack_of
 
 _MAX_CAUSES = 20
+_MAX_REASON_UNITS = 500
+
+
+@dataclass(frozen=True, slots=True)
+class Pause:
+    seconds: float
+    reason: str | None
 
 
 @dataclass(slots=True)
@@ -19,6 +27,8 @@ class Ending:
     returned: object = None
     raised: BaseException | None = None
     context: Context | None = None
+    pause: Pause | None = None
+    """With a pause, the item is sent only if the limit key cannot be paused."""
 
     @classmethod
     def failure(cls, raised: BaseException) -> Ending:
@@ -38,7 +48,11 @@ class Ending:
             retryable=False if isinstance(named, NonRetryableError) else None,
             retryAfterMs=round(named.delay * 1000) if isinstance(named, RetryAfterError) else None,
         )
-        return cls(item, raised=raised)
+        if not isinstance(named, PauseLimitKeyError):
+            return cls(item, raised=raised)
+        has_message = next(iter(named.args), "") is not None
+        pause = Pause(named.delay, _reason(message) if has_message else None)
+        return cls(item, raised=raised, pause=pause)
 
     @classmethod
     def follow_up_refused(cls, why: str) -> Ending:
@@ -63,6 +77,13 @@ class Ending:
                 "message": "The error of the handler was refused. See the log of the worker.",
             }
         return Ending(self.item | {"error": error})
+
+
+def _reason(message: str) -> str | None:
+    """One line of well-formed text. Spool counts its length in UTF-16 units."""
+    plain = re.sub(r"[\x00-\x1f\x7f-\x9f]", " ", message[:_MAX_REASON_UNITS])
+    units = plain.encode("utf-16-le", errors="replace")[: 2 * _MAX_REASON_UNITS]
+    return units.decode("utf-16-le", errors="ignore") or None
 
 
 def _deciding(raised: BaseException) -> BaseException:

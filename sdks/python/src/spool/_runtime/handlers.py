@@ -14,6 +14,7 @@ from . import django_connections
 from .attempt import Attempt
 from .background import shared_loop
 from .ending import Ending
+from .key_pauses import KeyPauses
 from .lease import Lease
 
 _CLOSE_SECONDS = 1
@@ -42,8 +43,11 @@ class _Mailbox:
 class Handlers:
     """It has no ThreadPoolExecutor, whose threads would let a stuck handler prevent the exit."""
 
-    def __init__(self, queue: str, loop: asyncio.AbstractEventLoop | None) -> None:
+    def __init__(
+        self, queue: str, loop: asyncio.AbstractEventLoop | None, pauses: KeyPauses
+    ) -> None:
         self._queue = queue
+        self._pauses = pauses
         self._to_handlers = _Mailbox(loop or shared_loop("handlers"))
         self._to_leases = _Mailbox(shared_loop("leases"))
         self._work: SimpleQueue[Callable[[], None] | None] = SimpleQueue()
@@ -99,8 +103,10 @@ class Handlers:
 
     def _run(self, lease: Lease, attempt: Attempt, ended: asyncio.Future[Ending | None]) -> None:
         django_connections.refresh()
+        ending = None
         try:
-            ending = attempt.run(self._on_loop) if _may_start(lease, attempt) else None
+            if self._may_start(lease, attempt):
+                ending = self._pauses.note(lease, attempt.run(self._on_loop))
         except BaseException as error:
             # A log handler can raise, and the slot must still come back.
             ending = Ending.failure(error)
@@ -116,7 +122,9 @@ class Handlers:
         self, lease: Lease, attempt: Attempt, ended: asyncio.Future[Ending | None]
     ) -> None:
         async def run() -> Ending | None:
-            return await attempt.run_async() if _may_start(lease, attempt) else None
+            if not self._may_start(lease, attempt):
+                return None
+            return self._pauses.note(lease, await attempt.run_async())
 
         def finish(task: asyncio.Task[Ending | None]) -> None:
             self._tasks.remove(task)
@@ -130,8 +138,10 @@ class Handlers:
         self._tasks.add(task)
         task.add_done_callback(finish)
 
-
-def _may_start(lease: Lease, attempt: Attempt) -> bool:
-    """Checked at the last moment, because a blocked event loop can delay a start for long."""
-    now = monotonic()
-    return not attempt.cancellation.reason and now < lease.expires_at and not lease.is_ending(now)
+    def _may_start(self, lease: Lease, attempt: Attempt) -> bool:
+        """Checked at the last moment, because a blocked event loop can delay a start for long."""
+        now = monotonic()
+        if attempt.cancellation.reason or now >= lease.expires_at or lease.is_ending(now):
+            return False
+        lease.is_held_back = self._pauses.holds_back(lease)
+        return not lease.is_held_back

@@ -21,6 +21,8 @@ class Lease:
         thread = task.find("threadId", str)
         self.key = self.id if thread is None else f"thread {thread}"
         """Tasks with the same key must not overlap."""
+        self.limit_key = task.find("limitKey", str)
+        self.requested_at = sent_at
         self.arrived_at = monotonic()
         self.timeout = response.seconds(
             "keepaliveTimeoutMs", task.seconds("keepaliveTimeoutMs", fallback_timeout)
@@ -42,6 +44,8 @@ class Lease:
         self.abandoned_at = math.inf
         self.yields_until = -math.inf
         """Until then, this process leaves the thread of its handler to other processes."""
+        self.is_held_back = False
+        """A pause of its limit key has kept the handler from starting."""
         self.attempt: Attempt | None = None
         """Set while the handler runs."""
 

@@ -8,12 +8,13 @@ from collections import deque
 from functools import partial
 from time import monotonic
 
-from .._endpoint import pause_after
+from .._endpoint import Call, pause_after
 from .._errors import SpoolError
-from .._json import Fields, Raw, write
+from .._json import Fields, Raw, present, write
+from .._transport import Transport
 from .background import Jobs, log, on_log_thread
 from .claims import CALL_SECONDS, MAX_OUTAGE_SECONDS, MAX_TASKS, Claims
-from .ending import Ending
+from .ending import Ending, Pause
 from .failure_log import log_death
 from .lease import Lease
 from .outage_log import OutageLog
@@ -23,6 +24,9 @@ _LINGER_SECONDS = 0.01
 # One large exchange costs Spool less than two small ones, so only a slow one is overtaken.
 _OVERTAKE_SECONDS = 0.25
 _RESEND_SECONDS = 30
+# A call that never gets through must not hold its thread for ever by keepalives.
+_MAX_RENEWALS = 30
+_MAX_RENEWALS_IF_REFUSED = 6
 _MAX_BATCH_CHARACTERS = 1 << 20
 _FOLLOW_UP_REFUSALS = ("forbidden", "queue_not_found", "dedup_conflict")
 
@@ -35,7 +39,10 @@ class _Report:
 
 
 class Reports:
-    def __init__(self, claims: Claims, jobs: Jobs, outages: OutageLog) -> None:
+    def __init__(
+        self, transport: Transport, claims: Claims, jobs: Jobs, outages: OutageLog
+    ) -> None:
+        self._transport = transport
         self._claims = claims
         self._jobs = jobs
         self._outages = outages
@@ -45,6 +52,7 @@ class Reports:
         self._changed = asyncio.Event()
         self._exchanges = asyncio.Semaphore(2)
         self._resends = asyncio.Semaphore(4)
+        self._first_pauses = asyncio.Semaphore(16)
 
     def expect(self, lease: Lease) -> None:
         self._expected.add(lease)
@@ -68,6 +76,42 @@ class Reports:
         while less:
             less.raised, less.context = ending.raised, ending.context
             less = await self._resend(_Report(lease, less), None)
+
+    async def pause(self, lease: Lease, pause: Pause) -> bool | None:
+        """Returns whether the pause of the limit key has changed, or None if it is given up.
+
+        Raises SpoolError if the pause is refused.
+        """
+
+        def read(response: Fields) -> bool:
+            if (response.get("id", str), response.get("status", str)) != (lease.id, "ok"):
+                raise ValueError("The response does not confirm the pause.")
+            return response.get("changed", bool)
+
+        body = present(
+            leaseToken=lease.token, forMs=round(pause.seconds * 1000), reason=pause.reason
+        )
+        call = Call(f"tasks/{lease.id}/pause-limit-key", body, read)
+        first_renewals, tries = lease.renewals, 0
+        while True:
+            try:
+                async with self._resends if tries else self._first_pauses:
+                    changed = await self._transport.send(
+                        call, _RESEND_SECONDS if tries else CALL_SECONDS
+                    )
+                self._outages.succeeded("report outcomes")
+                return changed
+            except SpoolError as failure:
+                if not failure.transient and failure.status != 401:
+                    raise
+                self._outages.failed("report outcomes", failure)
+                patience = 0 if failure.code == "unauthenticated" else MAX_OUTAGE_SECONDS
+                renewals = lease.renewals - first_renewals
+                if monotonic() >= lease.end + patience or renewals >= _MAX_RENEWALS:
+                    log("The outcome of task %s is dropped. %s", lease.id, failure)
+                    return None
+                tries += 1
+                await asyncio.sleep(min(pause_after(tries, failure), lease.timeout / 3))
 
     async def send_batches(self) -> None:
         while True:
@@ -163,8 +207,8 @@ class Reports:
             else:
                 strikes = 0
                 hopeless = monotonic() > lease.end + MAX_OUTAGE_SECONDS
-            # A report that never gets through must not hold its thread for ever by keepalives.
-            if hopeless or lease.renewals - first_renewals >= (6 if refused else 30):
+            most = _MAX_RENEWALS_IF_REFUSED if refused else _MAX_RENEWALS
+            if hopeless or lease.renewals - first_renewals >= most:
                 return _replace(report, None, failure)
 
     async def _blame_content(self, report: _Report, failure: SpoolError) -> Ending | None:

@@ -7,6 +7,7 @@ import os
 import traceback
 from concurrent.futures import Future
 from contextvars import ContextVar
+from functools import partial
 from time import monotonic
 
 from .. import _traces
@@ -16,10 +17,13 @@ from .._errors import SpoolError
 from .._transport import AsyncTransport
 from . import exclusion, worker_ids
 from .attempt import Attempt
-from .background import Jobs, flush_log, log, shared_loop
+from .background import Jobs, flush_log, log, on_log_thread, shared_loop
 from .claims import Claims
+from .ending import Pause
+from .failure_log import log_failure
 from .handlers import Handlers
 from .keepalives import Keepalives
+from .key_pauses import KeyPauses
 from .lease import Lease
 from .outage_log import OutageLog
 from .reports import Reports
@@ -49,10 +53,11 @@ class Session:
         self._codec = codec
         self._transport = AsyncTransport(endpoint)
         self._jobs = Jobs(self._on_crash)
-        self._handlers = Handlers(settings.queue, handler_loop)
+        self._pauses = KeyPauses(settings.queue)
+        self._handlers = Handlers(settings.queue, handler_loop, self._pauses)
         self._outages = OutageLog(settings.queue)
         self._claims = Claims(self._transport, settings, self._jobs, self._outages, self._accept)
-        self._reports = Reports(self._claims, self._jobs, self._outages)
+        self._reports = Reports(self._transport, self._claims, self._jobs, self._outages)
         self._keepalives = Keepalives(self._transport, self._jobs, self._outages)
         self._logs = TaskLogs(self._transport, self._jobs, self._outages)
         self._leases: set[Lease] = set()
@@ -159,18 +164,24 @@ class Session:
     async def _hold(self, lease: Lease) -> None:
         try:
             route = self._settings.routes.find(lease.task.find("type", str))
-            if route and await self._admit(lease):
-                await self._work(lease, Attempt(lease.task, route, self._codec))
-            elif not lease.lost:
+            while route and await self._admit(lease):
+                if await self._work(lease, Attempt(lease.task, route, self._codec)):
+                    return
+            if not lease.lost:
                 self._claims.release(lease)
         finally:
+            self._pauses.forget(lease)
             self._leases.remove(lease)
             self._claims.free_slot(lease)
 
     async def _admit(self, lease: Lease) -> bool:
         while not self._claims.stopping and not lease.can_never_start(now := monotonic()):
-            has_slot = self._running < self._settings.concurrency
-            if has_slot and lease.has_time_to_start(now) and exclusion.try_enter(lease):
+            if self._pauses.is_paused(lease):
+                return False
+            is_free = self._running < self._settings.concurrency and not self._pauses.holds_back(
+                lease
+            )
+            if is_free and lease.has_time_to_start(now) and exclusion.try_enter(lease):
                 self._claims.occupy_slot(lease)
                 return True
             # A dequeue that was open before the pause can bring a yielded task back.
@@ -183,8 +194,9 @@ class Session:
             await asyncio.sleep(_TICK_SECONDS)
         return False
 
-    async def _work(self, lease: Lease, attempt: Attempt) -> None:
-        lease.attempt = attempt
+    async def _work(self, lease: Lease, attempt: Attempt) -> bool:
+        """False if the task must wait for its start again."""
+        lease.attempt, lease.is_held_back = attempt, False
         self._running += 1
         ended = self._handlers.start(lease, attempt)
         # A handler that outlives this session still keeps its thread from other workers.
@@ -192,11 +204,38 @@ class Session:
         ending = await asyncio.shield(ended)
         lease.attempt = None
         self._running -= 1
+        if lease.is_held_back and not attempt.cancellation.reason:
+            return False
         await self._logs.flush(lease, attempt)
         cancelled = attempt.cancellation.reason is not None
         if ending and cancelled and lease.abandoned:
-            return
+            return True
+        if ending and ending.pause:
+            if await self._pause(lease, ending.pause):
+                return True
+            if not cancelled:
+                on_log_thread(partial(log_failure, lease.task, ending))
         if not ending or (cancelled and ending.failed):
             self._claims.release(lease)
         else:
             await self._reports.deliver(lease, ending)
+        return True
+
+    async def _pause(self, lease: Lease, pause: Pause) -> bool:
+        """Pauses the limit key and releases the task. False if the attempt must fail instead."""
+        if lease.limit_key is None:
+            self._pauses.warn_of_refusal(lease, "no limit key", "The task has no limit key.")
+            return False
+        try:
+            if (changed := await self._reports.pause(lease, pause)) is None:
+                return True
+            self._pauses.confirm(lease, pause, changed)
+        except SpoolError as refusal:
+            # A lease that has expired in an outage pauses nothing, but can still be released.
+            if refusal.code not in ("lease_lost", "already_settled", "task_not_found"):
+                self._pauses.warn_of_refusal(lease, refusal.code, refusal)
+                return False
+        finally:
+            self._pauses.forget(lease)
+        self._claims.release(lease)
+        return True

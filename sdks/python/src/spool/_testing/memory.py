@@ -2,6 +2,7 @@
 
 import itertools
 from datetime import datetime, timedelta, timezone
+from time import monotonic
 from urllib.parse import parse_qsl
 
 from .. import _checks
@@ -35,6 +36,8 @@ class Memory:
         self.entries: dict[str, Entry] = {}
         self.max_attempts: dict[str, int] = {}
         self._configurations: dict[str, dict[str, object]] = {}
+        self.pauses: dict[tuple[str, str | None], float] = {}
+        """When the pause of a queue's limit key ends."""
         self._ids = itertools.count(1)
 
     def answer(self, method: str, target: str, given: object) -> object:
@@ -80,6 +83,15 @@ class Memory:
         if task_id not in self.entries:
             raise SpoolError("task_not_found", "The fake has no such task.", status=404)
         return self.entries[task_id]
+
+    def pause(self, task: Fields, seconds: float) -> None:
+        key = task.get("queue", str), task.find("limitKey", str)
+        self.pauses[key] = max(self.pauses.get(key, 0), monotonic() + seconds)
+
+    def is_paused(self, task: Fields) -> bool:
+        return (
+            self.pauses.get((task.get("queue", str), task.find("limitKey", str)), 0) > monotonic()
+        )
 
     def store(self, queue: str, given: object) -> dict[str, object]:
         task = self.as_dequeued(queue, given)

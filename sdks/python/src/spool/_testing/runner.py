@@ -15,8 +15,9 @@ from .._endpoint import Call
 from .._json import Fields, Raw
 from .._new_task import NewTask, encode_task
 from .._runtime.attempt import Attempt
+from .._runtime.background import logger
 from .._runtime.ending import Ending
-from .._runtime.failure_log import log_death
+from .._runtime.failure_log import log_death, log_failure
 from .._runtime.routes import Route
 from .._schedule import Schedule
 from .._stored_task import read_progress
@@ -115,9 +116,9 @@ class Runner:
         path, is_wait, _ = call.path.partition("?waitMs=")
         if is_wait and path.startswith("tasks/"):
             entry = self._memory.entry(path.removeprefix("tasks/"))
-            if entry.status["state"] == "ENQUEUED":
+            if entry.status["state"] == "ENQUEUED" and not self._memory.is_paused(entry.task):
                 _, ending = await self._attempt(entry, _route_of(entry.task, self._workers), {})
-                if ending.failed:
+                if ending.failed and not (ending.pause and "limitKey" in entry.task):
                     entry.status["state"] = "DEAD"
         return call.read(Fields(self._memory.answer(call.method, call.path, call.body)))
 
@@ -201,7 +202,7 @@ class Runner:
         most = max(number, entry.task.get("maxAttempts", int))
         task = Fields(entry.task.members | {"attempt": number, "maxAttempts": most})
         attempt = entry.attempt = _Attempt(task, route, self._codec, options)
-        entry.status = {"state": "IN_PROGRESS", "attempt": number}
+        before, entry.status = entry.status, {"state": "IN_PROGRESS", "attempt": number}
         try:
             ending = await self._call(attempt)
         finally:
@@ -213,7 +214,14 @@ class Runner:
         if not ending.failed:
             now = datetime.now(timezone.utc).isoformat()
             entry.status.update(ending.item, state="COMPLETED", finishedAt=now)
+        elif ending.pause and "limitKey" in task:
+            self._memory.pause(task, ending.pause.seconds)
+            entry.status = before | {"state": "ENQUEUED", "attempt": number - 1}
         elif not attempt.cancellation.reason:
+            if ending.pause:
+                message = "Task %s has no limit key to pause, so its attempt fails."
+                logger.warning(message, task.get("id", str))
+                log_failure(task, ending)
             entry.status.update(ending.item)
             if number == most or ending.item.get("retryable") is False:
                 entry.status["state"] = "DEAD"
