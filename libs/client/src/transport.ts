@@ -19,6 +19,7 @@ import { sendOnNode } from './http/node.js';
 import { sendWithFetch, type HttpRequest, type Send } from './http/send.js';
 import { sendableBody, type Input } from './json.js';
 import { parseKeepingPayloads, parseWithoutRounding, serialize } from './json-text.js';
+import { guardedLogger } from './logged-errors.js';
 import { silentLogger, warningsTo, type Logger, type Warn } from './logger.js';
 import { resultOf, identitiesIn, type Asked } from './responses.js';
 import {
@@ -293,7 +294,7 @@ export class Transport {
     this.#generatesKeys = options.retry !== false && options.retry?.idempotencyKeys === true;
     this.#headers = options.headers;
     this.#middleware = options.middleware ?? [];
-    this.#logger = options.logger ?? silentLogger;
+    this.#logger = guardedLogger(options.logger ?? silentLogger);
     this.warn = warningsTo(options.logger);
     this.#parse = parserOf(options.json);
     this.#merging =

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { inspect, types } from 'node:util';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { pino } from 'pino';
-import type { Handler, LogFields, Logger } from '../src/index.js';
+import { type Handler, type LogFields, type Logger, SpoolClient } from '../src/index.js';
 import { pass } from './fake-clock.js';
 import { setUpGateways } from './gateway.js';
 
@@ -220,4 +220,15 @@ describe('The other lines of a worker', () => {
     expect(lines.join()).toContain('Failed.');
     expect(lines.join()).not.toContain(token);
   });
+});
+
+it("The log of a client's retries has no token from a custom fetch", async () => {
+  const { lines, logger } = pinoWithLines();
+  const fetch = () => Promise.reject(failed({ headers }));
+  const client = new SpoolClient({ url: 'http://spool.invalid', fetch, logger, retry: { retries: 1 } });
+  const ended = client.queues.list().catch(() => undefined);
+  await pass(1_000);
+  await ended;
+  expect(lines.join()).toContain('Failed.');
+  expect(lines.join()).not.toContain(token);
 });

@@ -2,6 +2,7 @@ import { limits } from '@spool/contracts';
 import { captureContextWithoutSpan } from '../async-context.js';
 import { positiveDuration } from '../durations.js';
 import { SpoolProblem } from '../errors.js';
+import { guardedLogger } from '../logged-errors.js';
 import { warningsTo, type Logger, type Warn } from '../logger.js';
 import { ProblemLog } from '../problem-log.js';
 import { mayBeFromGateway } from '../refusals.js';
@@ -91,7 +92,7 @@ export class OutboxRelay {
     this.#warn = warningsTo(logger);
     this.#options = {
       client,
-      logger,
+      logger: guardedLogger(logger),
       pollMs: positiveDuration('pollMs', pollMs),
       refusedRetryMs: positiveDuration('refusedRetryMs', refusedRetryMs),
     };
