@@ -52,7 +52,7 @@ class Reports:
         self._changed = asyncio.Event()
         self._exchanges = asyncio.Semaphore(2)
         self._resends = asyncio.Semaphore(4)
-        self._first_pauses = asyncio.Semaphore(16)
+        self._pauses = asyncio.Semaphore(16)
 
     def expect(self, lease: Lease) -> None:
         self._expected.add(lease)
@@ -95,10 +95,8 @@ class Reports:
         first_renewals, tries = lease.renewals, 0
         while True:
             try:
-                async with self._resends if tries else self._first_pauses:
-                    changed = await self._transport.send(
-                        call, _RESEND_SECONDS if tries else CALL_SECONDS
-                    )
+                async with self._pauses:
+                    changed = await self._transport.send(call, CALL_SECONDS)
                 self._outages.succeeded("report outcomes")
                 return changed
             except SpoolError as failure:
