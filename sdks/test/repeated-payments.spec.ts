@@ -1,88 +1,27 @@
 // @slow It builds both libraries, and kills a Spool for each language.
 // @builds @spool/api @spool/client
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import path from 'node:path';
 import { json } from 'node:stream/consumers';
-import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
-import { inRepository } from '@spool/test-bed/support/manual.js';
 import { forAllTests } from '@spool/test-bed/support/spool.js';
-import { transform } from '@swc/core';
 import { Installation } from '../conformance/src/installation.js';
-import { buildTimeoutMs, builtJava, classpathOf, quickStart, run } from './java/maven.js';
+import { buildTimeoutMs } from './java/maven.js';
 import { setUpProcesses } from './java/processes.js';
-import { inVenv, pythonEnvironment } from './python/venv.js';
+import { languages, tabOf } from './support/guide-workers.js';
 
-/** The guide's worker that calls a bank, for one queue. */
-const workerOf = (language: string, queue: string): string => {
-  const code = new RegExp(
-    `^## A handler that calls another service$.*?^### ${language}\n\n\`{3}\\w+\n(.*?)^\`{3}$`,
-    'ms',
-  ).exec(readFileSync(inRepository('docs/guides/workers.md'), 'utf8'))?.[1];
-  if (code === undefined) throw new Error(`The guide has no handler in ${language}.`);
-  return code.replaceAll(/(["'])transfers\1/g, `"${queue}"`);
-};
-
-const queues = ['transfers', 'parked'];
-
-interface Language {
-  readonly language: string;
-  readonly build: (folder: string) => Promise<void>;
-  readonly commandOf: (folder: string, queue: string) => [string, ...string[]];
-}
-
-const typeScript: Language = {
-  language: 'TypeScript',
-  build: async (folder) => {
-    const preamble = `import { NonRetryableError, SpoolClient, Worker } from 'spool/client';
-      const spool = new SpoolClient({ url: process.env.SPOOL_URL, apiKey: process.env.SPOOL_API_KEY });\n`;
-    const client = pathToFileURL(inRepository('libs/client/dist/index.js')).href;
-    for (const queue of queues) {
-      const { code } = await transform(preamble + workerOf('TypeScript', queue), {
-        swcrc: false,
-        jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
-      });
-      await writeFile(`${folder}/${queue}.mjs`, code.replaceAll('spool/client', client));
-    }
-  },
-  commandOf: (folder, queue) => [process.execPath, `${folder}/${queue}.mjs`],
-};
-
-const java: Language = {
-  language: 'Java',
-  build: async (folder) => {
-    await builtJava();
-    const imports = ['dev.spool.client', 'java.net', 'java.net.http', 'java.time'].map(
-      (name) => `import ${name}.*;`,
-    );
-    const classes = queues.map(
-      (queue) => `class ${queue} { public static void main(String[] args) {\n${workerOf('Java', queue)}} }`,
-    );
-    await writeFile(`${folder}/Workers.java`, [...imports, ...classes].join('\n'));
-    await run(folder, ['javac', '-proc:none', '-cp', classpathOf('spool-client'), 'Workers.java']);
-  },
-  commandOf: (folder, queue) => [
-    'java',
-    ...quickStart,
-    '-cp',
-    folder + path.delimiter + classpathOf('spool-client'),
-    queue,
-  ],
-};
-
-const python: Language = {
-  language: 'Python',
-  build: async (folder) => {
-    await pythonEnvironment();
-    for (const queue of queues) await writeFile(`${folder}/${queue}.py`, workerOf('Python', queue));
-    await run(folder, [inVenv('mypy'), '--strict', 'transfers.py']);
-  },
-  commandOf: (folder, queue) => [inVenv('python'), `${folder}/${queue}.py`],
+/** The guide's worker that calls a bank, for two queues. */
+const workersOf = (language: string): Record<string, string> => {
+  const code = tabOf('workers', 'A handler that calls another service', language);
+  const imports = language === 'TypeScript' ? "import { NonRetryableError } from 'spool/client';\n" : '';
+  return Object.fromEntries(
+    ['transfers', 'parked'].map((queue) => [
+      queue,
+      imports + code.replaceAll(/(["'])transfers\1/g, `"${queue}"`),
+    ]),
+  );
 };
 
 /** Pays once for each key, and drops the connection instead of responding until `isResponding` is set. */
@@ -101,10 +40,10 @@ const startBank = async () => {
   return { server, books, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
 };
 
-describe.each([typeScript, java, python])("The guide's handler in $language", ({ build, commandOf }) => {
+describe.each(languages)("The guide's handler in $language", ({ language, build, commandOf }) => {
   const folder = setUpFolder();
   const start = setUpProcesses();
-  beforeAll(() => build(folder()), buildTimeoutMs);
+  beforeAll(() => build(folder(), workersOf(language)), buildTimeoutMs);
   const bank = forAllTests(startBank, ({ server }) => server[Symbol.asyncDispose]());
   const spool = forAllTests(
     () => Installation.start(process.env['SPOOL_TEST_DATABASE_URL'] ?? '', folder()),
