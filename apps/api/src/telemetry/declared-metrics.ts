@@ -18,7 +18,7 @@ export const metricsOfInstallation = {
   spool_queue_overridden_tasks: {
     type: 'gauge',
     labels: ['queue'],
-    help: 'The number of ready tasks that wait on purpose, because their limit key is paused or has its own lower limits.',
+    help: 'The number of ready tasks that wait on purpose, because their limit key is paused, or its own lower limits leave no slot or token for them.',
   },
   spool_queue_held_thread_age_seconds: {
     type: 'gauge',

@@ -5,14 +5,17 @@ import { Database } from '../../src/database/database.js';
 import { alertsOf } from '../../src/features/alerts/alerts.js';
 import { ProblemFactsCache, ProblemsService } from '../../src/features/monitoring/problems.service.js';
 import type { ProblemFacts } from '../../src/store/monitoring/problem-facts.js';
+import { RoomWatch } from '../../src/store/monitoring/room-watch.js';
 
 /** Reads problems past the cache of a replica, and as if `laterMs` had passed in which nothing happened. */
-export const problemReadsOf = (spool: TestSpool) => {
+export const problemReadsOf = (spool: TestSpool, rooms = new RoomWatch()) => {
   const service = async (laterMs = 0): Promise<ProblemsService> => {
     const { app } = spool.application;
     const database = app.get(Database);
     await spool.call('GET', '/v1/workers');
     const cache = new (class extends ProblemFactsCache {
+      override readonly rooms = rooms;
+
       override async read(): Promise<ProblemFacts> {
         const facts = await super.read();
         return { ...facts, nowMs: facts.nowMs + laterMs };

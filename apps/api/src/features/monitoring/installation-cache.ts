@@ -90,7 +90,7 @@ export class InstallationCache {
 
   private async readNow(): Promise<void> {
     try {
-      const numbers = await this.database.read(readInstallationNumbers);
+      const numbers = await this.database.read((sql) => readInstallationNumbers(sql, this.problems.rooms));
       this.latest = { numbers, atMs: performance.now() };
       this.isReachable = true;
     } catch {

@@ -25,14 +25,19 @@ const noteOf = (queue: QueueFacts, nowMs: number): HealthProblem[] => {
     waitMsOf(key) >= 0;
   const rankOf = (key: KeyRestriction): number =>
     Number(mayBeForgotten(key)) * 2 + Number(waitMsOf(key) >= 0);
+  const backlog = overridden?.count ?? 0;
+  // Without workers, the tasks of a limited key would wait anyway.
+  const isHeldBack = (key: KeyRestriction): boolean =>
+    queue.workers + queue.tasks.in_progress > 0 &&
+    waitMsOf(key) > longWaitMs &&
+    (backlog > 0 || overridden?.keysWithRoom.has(key.limitKey) !== true);
   const keys = restrictions
-    .filter((key) => key.isPause || waitMsOf(key) > longWaitMs)
+    .filter((key) => key.isPause || isHeldBack(key))
     .sort((left, right) => rankOf(right) - rankOf(left) || left.terms.sinceMs - right.terms.sinceMs);
   const [first] = keys;
   if (first === undefined) return [];
   const pausedMs = Math.max(0, nowMs - first.terms.sinceMs);
   const pausedKeys = keys.filter(({ isPause }) => isPause).length;
-  const backlog = overridden?.count ?? 0;
   const more =
     keys.length === 1
       ? ''

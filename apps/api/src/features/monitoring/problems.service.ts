@@ -19,6 +19,7 @@ import {
   readProblemFacts,
   readRunP95,
 } from '../../store/monitoring/problem-facts.js';
+import { RoomWatch } from '../../store/monitoring/room-watch.js';
 import { findQueue, listQueues, type QueueRecord } from '../../store/queues/queues.js';
 import { InvalidSchedules } from './invalid-schedules.js';
 import { leaseBoundsOf } from './lease-problems.js';
@@ -38,6 +39,7 @@ const noFacts: ThreadFacts = { queues: [], leases: [], retries: [], stalls: [], 
  */
 @Injectable()
 export class ProblemFactsCache implements ProblemFactsSource {
+  readonly rooms = new RoomWatch();
   private readonly shared = new SharedRead<ProblemFacts>({ factor: 20, leastMs: 1_000, mostMs: 5_000 });
   private latest: { readonly facts: ProblemFacts; readonly atMs: number } | null = null;
   private readonly invalidSchedules = new InvalidSchedules();
@@ -76,7 +78,7 @@ export class ProblemFactsCache implements ProblemFactsSource {
     await this.refreshUsualRuns(records);
     const runP95Ms = new Map([...this.usualRuns].map(([id, { p95Ms }]) => [id, p95Ms]));
     const stored = await this.database.read((sql) =>
-      readProblemFacts(sql, { runP95Ms, boundsOf: leaseBoundsOf }, this.walk),
+      readProblemFacts(sql, { runP95Ms, boundsOf: leaseBoundsOf }, this.walk, this.rooms),
     );
     const oldestTransaction =
       stored.slowQueues.length === 0 ? null : await findOldestTransaction(this.database, stored.nowMs);
@@ -167,6 +169,11 @@ export class ProblemsService {
     private readonly database: Database,
     private readonly cache: ProblemFactsCache,
   ) {}
+
+  /** What this replica has seen of limited keys. The metrics share it, so that they agree with the problems. */
+  get rooms(): RoomWatch {
+    return this.cache.rooms;
+  }
 
   /** The problems in the queues that the caller covers. Throws `queue_not_found`. */
   async list(query: HealthProblemQuery, caller: Caller): Promise<HealthProblems> {

@@ -77,7 +77,7 @@ export class ActiveThreads {
     // if it has workers.
     const idle = facts.queues.filter(
       ({ tasks, workers, overridden }) =>
-        workers + tasks.ready + tasks.in_progress + (overridden?.count ?? 0) === 0,
+        workers + tasks.ready + tasks.in_progress + (overridden?.ignored ?? 0) === 0,
     );
     const idleIds = new Set(idle.map(({ id }) => id));
     return this.database.read(async (sql) => {

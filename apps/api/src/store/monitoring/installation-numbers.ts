@@ -7,12 +7,13 @@ import { fromParked, readLanesWithFuture } from '../claim/lanes.js';
 import { readOldestReady } from './oldest-ready.js';
 import { type OverriddenTasks, readOverriddenTasks } from './overridden-tasks.js';
 import { type QueueRecord, readQueues } from '../queues/queues.js';
+import { RoomWatch } from './room-watch.js';
 import { fromFirstReady } from '../claim/ready-index.js';
 import { countLateSchedules } from '../schedules/schedules.js';
 import { readClock } from '../sql/clock.js';
 import { selectEach } from '../sql/statements.js';
 import { countHolds, type HoldCounts, noHolds } from '../threads/thread-holds.js';
-import { readRequestedTypes, readUnhandledTypes } from '../leases/workers.js';
+import { readUnhandledTypes } from '../leases/workers.js';
 
 /** The number of a queue's tasks in each phase. The keys are the phase names used in metrics. */
 export interface PhaseCounts {
@@ -226,31 +227,36 @@ const countUnhandled = async (
 };
 
 /** Recomputes `oldestReadyAgeMs` and `unhandledTasks` without the tasks that overrides hold back on purpose. */
-const withOverrides = async (sql: Sql, numbers: QueueNumbers, queue?: QueueRecord): Promise<QueueNumbers> => {
+const withOverrides = async (
+  sql: Sql,
+  numbers: QueueNumbers,
+  queue: QueueRecord | undefined,
+  watch: RoomWatch,
+): Promise<QueueNumbers> => {
   const { tasks, workers } = numbers;
   if (queue === undefined || queue.overridden === 'none' || tasks.ready === 0) return numbers;
   const hasWorkers = workers + tasks.in_progress > 0;
-  const overridden = await readOverriddenTasks(sql, queue, { ready: tasks.ready, hasWorkers });
-  if (overridden.count === 0) return { ...numbers, overridden };
-  const others = tasks.ready - overridden.count;
+  const overridden = await readOverriddenTasks(sql, queue, { ready: tasks.ready, hasWorkers }, watch);
+  const { ignored, keysWithRoom, othersSinceMs, unhandled } = overridden;
+  if (ignored + keysWithRoom.size === 0) return { ...numbers, overridden };
+  const others = tasks.ready - ignored;
   // The age to report if the capped read found only overridden tasks. If other ready tasks exist and the queue has no
   // workers, use the age of the queue's oldest ready task, which is an upper bound.
   const unknownAgeMs = others > 0 && !hasWorkers ? numbers.oldestReadyAgeMs : 0;
-  const { othersSinceMs, otherTypes } = overridden;
-  const requested = await readRequestedTypes(sql, queue.id);
-  const unhandled =
-    typeof requested === 'string' ? [] : otherTypes.filter(({ type }) => !requested.has(type));
   return {
     ...numbers,
     overridden,
     oldestReadyAgeMs:
       othersSinceMs === Infinity ? unknownAgeMs : atLeastZero((await readClock(sql)) - othersSinceMs),
-    unhandledTasks: unhandled.reduce((sum, one) => sum + one.tasks, 0),
+    unhandledTasks: unhandled,
   };
 };
 
 /** Reads the installation's metrics. Each statement reads a bounded number of rows per queue. */
-export const readInstallationNumbers = async (sql: Sql): Promise<InstallationNumbers> => {
+export const readInstallationNumbers = async (
+  sql: Sql,
+  watch = new RoomWatch(),
+): Promise<InstallationNumbers> => {
   const queues = await sql.rows<{ id: number; name: string; paused: number; is_limited: number | string }>(
     selectQueues,
   );
@@ -284,9 +290,13 @@ export const readInstallationNumbers = async (sql: Sql): Promise<InstallationNum
       unhandledTasks: unhandled.get(id) ?? 0,
     };
   });
+  const split = await Promise.all(
+    numbers.map((queue) => withOverrides(sql, queue, limited.get(queue.id), watch)),
+  );
+  watch.keepOnly(new Set(split.flatMap(({ id, overridden }) => (overridden === undefined ? [] : id))));
   return {
     lateSchedules,
     schemaVersion: Number(schema?.version ?? 0),
-    queues: await Promise.all(numbers.map((queue) => withOverrides(sql, queue, limited.get(queue.id)))),
+    queues: split,
   };
 };

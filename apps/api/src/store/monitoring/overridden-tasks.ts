@@ -1,16 +1,20 @@
 /**
  * Finds the ready tasks that an operator holds back on purpose with an override. The override either pauses the task's
- * limit key, or gives the key limits no higher than the queue's `perKey`. Queues without overrides are not queried.
+ * limit key, or gives the key limits no higher than the queue's `perKey`. Such limits hold back only the tasks beyond
+ * the key's room, which is its free slots and tokens. Queues without overrides are not queried.
  */
-import { exceedsPerKey, overrideAt } from '@spool/thread-engine';
+import { allowanceOf, compareTaskIds, exceedsPerKey, overrideAt } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { batchesWithin, groupBy, indexBy } from '../../shared/collections.js';
-import { isDue, priorities } from '../claim/ready-index.js';
+import { everyPriority, isDue, positionColumns, priorities } from '../claim/ready-index.js';
+import { readRequestedTypes } from '../leases/workers.js';
 import { listOverrides, type OverrideNow, readOverrides, type StoredTerms } from '../queues/overrides.js';
 import type { QueueRecord } from '../queues/queues.js';
 import { textOrNull } from '../sql/column-values.js';
 import { idValues } from '../sql/key-lists.js';
 import { selectEach } from '../sql/statements.js';
+import { type KeyUsage, readKeyUsages } from './key-rooms.js';
+import type { KeyReading, RoomWatch, UnusedRoom } from './room-watch.js';
 
 /** An override that holds back a limit key: a pause, or lowered limits. If the key has both, this is the pause. */
 export interface KeyRestriction {
@@ -22,28 +26,43 @@ export interface KeyRestriction {
 /** A queue's ready tasks, split into those that overrides hold back (`count`) and the others. */
 export interface OverriddenTasks {
   readonly count: number;
+  /**
+   * The number of tasks that ages and problems ignore. Unlike `count`, it includes the tasks that fit into a key's room,
+   * until that room has been unused for a while.
+   */
+  readonly ignored: number;
   /** Map from each limit key that is known to be held back to the time when its first task began to wait. */
   readonly sinceMsByKey: ReadonlyMap<string, number>;
-  /** When the oldest ready task that is not held back began to wait. Infinity if no such task was found. */
+  /** The limited keys whose tasks wait although the key has had room for a while. */
+  readonly keysWithRoom: ReadonlyMap<string, UnusedRoom>;
+  /** When the oldest ready task that is not ignored began to wait. Infinity if no such task was found. */
   readonly othersSinceMs: number;
-  /** Counts by type of the sampled ready tasks that are not held back. A type can appear more than once. */
-  readonly otherTypes: readonly { readonly type: string | null; readonly tasks: number }[];
+  /** How many of the sampled tasks that are not ignored have a type that no worker asks for. */
+  readonly unhandled: number;
 }
 
 /**
  * Row limits. `behindOverridden` is for reading past the tasks of a paused key in the main lane. It must be large,
- * because in a queue without workers no claim parks those tasks (see `claim/lanes.ts`), so they pile up there.
+ * because in a queue without workers no claim parks those tasks (see `claim/lanes.ts`), so they pile up there. The
+ * lanes of limited keys that have room share `inLanes` tasks, whose types are read, and `parked` index entries.
  */
-const most = { atFront: 1_000, behindOverridden: 250_000, parked: 500_000, idsAtOnce: 1_000 } as const;
+const most = {
+  atFront: 1_000,
+  behindOverridden: 250_000,
+  parked: 500_000,
+  lanes: 1_000,
+  inLanes: 10_000,
+  idsAtOnce: 1_000,
+} as const;
 
 /** The condition for an override `o` that keeps tasks waiting. Its parameters are {@link restrictionValues}. */
-const restricts = `(o.paused_until > NOW(3) OR ? AND o.limited_until > NOW(3)
+const restricts = `(o.paused_until > NOW(3) OR o.limited_until > NOW(3)
   AND (o.max_in_progress > ? OR o.rate_tasks * ? > o.rate_per_ms * ?) IS NOT TRUE) IS TRUE`;
 const waitStart = 'CAST(MIN(GREATEST(r.ready_at, r.enqueued_at)) AS DATETIME(3))';
 const selectMainLane = `
   (SELECT /* scan: the first ready tasks, up to a limit */ r.ready_priority, IF(${restricts}, r.limit_key, NULL) AS restricted_key,
-    r.type, COUNT(*) AS tasks, ${waitStart} AS since
-  FROM (SELECT queue_id, limit_key, type, ready_priority, ready_at, enqueued_at FROM tasks FORCE INDEX (tasks_ready)
+    r.type, COUNT(*) AS tasks, ${waitStart} AS since, MIN(r.id) AS first_id
+  FROM (SELECT id, queue_id, limit_key, type, ready_priority, ready_at, enqueued_at FROM tasks FORCE INDEX (tasks_ready)
     WHERE queue_id = ? AND lane = '' AND ready_priority = ? AND ${isDue} ORDER BY ready_at, id LIMIT ?) r
   LEFT JOIN overrides o FORCE INDEX (PRIMARY) ON o.queue_id = r.queue_id AND o.limit_key = r.limit_key
   GROUP BY r.ready_priority, restricted_key, r.type)`;
@@ -62,6 +81,13 @@ const countRestrictedParked = `
   SELECT /* scan: index entries, up to a limit */ COUNT(*) AS tasks FROM (SELECT 1 FROM overrides o FORCE INDEX (PRIMARY)
     STRAIGHT_JOIN tasks t FORCE INDEX (tasks_ready) ON t.queue_id = o.queue_id AND t.lane = o.limit_key
     WHERE o.queue_id = ? AND ${restricts} AND t.ready_at <= NOW(3) LIMIT ${most.parked}) r`;
+const fromLane = `FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND lane = ? AND ${everyPriority} AND ${isDue}
+  ORDER BY ${positionColumns} LIMIT ?`;
+const selectLaneFront = `
+  (SELECT /* scan: the first tasks of a lane */ r.lane AS restricted_key, r.type, COUNT(*) AS tasks, ${waitStart} AS since,
+    MIN(r.id) AS first_id FROM (SELECT id, lane, type, ready_at, enqueued_at ${fromLane}) r GROUP BY r.lane, r.type)`;
+const countLane = `
+  (SELECT /* scan: index entries, up to a limit */ r.lane, COUNT(*) AS tasks FROM (SELECT lane ${fromLane}) r GROUP BY r.lane)`;
 const selectKeysOfTasks = `
   SELECT /* any order */ id, queue_id, limit_key FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (?) AND limit_key IS NOT NULL`;
 
@@ -71,23 +97,28 @@ interface WaitRow {
   readonly since: Date | null;
 }
 
-interface MainRow extends WaitRow {
-  readonly ready_priority: number;
+interface KeyRow extends WaitRow {
   readonly restricted_key: Buffer | null;
+  readonly first_id: string;
+}
+
+interface MainRow extends KeyRow {
+  readonly ready_priority: number;
 }
 
 const countOf = (rows: readonly Pick<WaitRow, 'tasks'>[]): number =>
   rows.reduce((sum, { tasks }) => sum + Number(tasks), 0);
 const sinceMsOf = ({ since }: WaitRow): number => since?.getTime() ?? Infinity;
+const earliestMsOf = (rows: readonly WaitRow[]): number =>
+  rows.reduce((earliest, row) => Math.min(earliest, sinceMsOf(row)), Infinity);
 const isRestricted = (row: MainRow): boolean => row.restricted_key !== null;
+const keyOf = (row: KeyRow): string => textOrNull(row.restricted_key) ?? '';
+const roomOf = (usage: KeyUsage): number => allowanceOf(usage.limit, usage, usage.nowMs);
 
-/**
- * The parameters of the SQL condition {@link restricts}. A key's lowered limits count as holding tasks back only if the
- * queue has workers, because without workers the tasks would wait anyway.
- */
-const restrictionValues = ({ configuration }: QueueRecord, hasWorkers: boolean): unknown[] => {
+/** The parameters of the SQL condition {@link restricts}. */
+const restrictionValues = ({ configuration }: QueueRecord): unknown[] => {
   const { maxInProgress = null, rate } = configuration.limits.perKey ?? {};
-  return [Number(hasWorkers), maxInProgress, rate?.perMs ?? null, rate?.tasks ?? null];
+  return [maxInProgress, rate?.perMs ?? null, rate?.tasks ?? null];
 };
 
 /**
@@ -116,15 +147,11 @@ const readMainLane = async (sql: Sql, queueId: number, restriction: readonly unk
 };
 
 /**
- * Splits a queue's ready tasks into those that overrides hold back and the rest. In a queue too large to read
- * completely, the unread tasks count as not held back.
+ * Splits a queue's ready tasks into those of paused or limited keys, and the others. In a queue too large to read
+ * completely, the unread tasks count among the others.
  */
-export const readOverriddenTasks = async (
-  sql: Sql,
-  queue: QueueRecord,
-  { ready, hasWorkers }: { readonly ready: number; readonly hasWorkers: boolean },
-): Promise<OverriddenTasks> => {
-  const restriction = restrictionValues(queue, hasWorkers);
+const readRestricted = async (sql: Sql, queue: QueueRecord, ready: number) => {
+  const restriction = restrictionValues(queue);
   const ofQueue = [queue.id, ...restriction];
   const main = await readMainLane(sql, queue.id, restriction);
   const [parked, lanes] = await Promise.all([
@@ -135,11 +162,11 @@ export const readOverriddenTasks = async (
     ),
     sql.rows<{ limit_key: Buffer; ready_at: Date }>(selectRestrictedLanes, ofQueue),
   ]);
-  const sinceMsByKey = new Map(lanes.map((row) => [row.limit_key.toString('utf8'), row.ready_at.getTime()]));
-  for (const row of main.rows) {
-    const key = row.restricted_key?.toString('utf8');
-    if (key !== undefined) sinceMsByKey.set(key, Math.min(sinceMsOf(row), sinceMsByKey.get(key) ?? Infinity));
-  }
+  const inMainLane = groupBy(main.rows.filter(isRestricted), keyOf);
+  const sinceMsByLane = new Map(lanes.map((row) => [row.limit_key.toString('utf8'), row.ready_at.getTime()]));
+  const sinceMsByKey = new Map(sinceMsByLane);
+  for (const [key, rows] of inMainLane)
+    sinceMsByKey.set(key, Math.min(earliestMsOf(rows), sinceMsByKey.get(key) ?? Infinity));
   const others = [...main.rows.filter((row) => !isRestricted(row)), ...parked];
   const hasAllOthers = main.isWhole && countOf(parked) < most.atFront;
   const count = hasAllOthers
@@ -148,11 +175,105 @@ export const readOverriddenTasks = async (
         ...main.rows.filter(isRestricted),
         ...(await sql.rows<WaitRow>(countRestrictedParked, ofQueue)),
       ]);
+  return { count: sinceMsByKey.size === 0 ? 0 : count, inMainLane, sinceMsByLane, sinceMsByKey, others };
+};
+
+/** The ready tasks of a limited key. */
+interface LimitedKey {
+  readonly usage: KeyUsage;
+  /** A sample of the tasks, by type. */
+  readonly rows: readonly KeyRow[];
+  /** The number of tasks that were found. Counting may stop when the key's room is filled. */
+  readonly found: number;
+}
+
+/** Reads the limited keys that have ready tasks. The lane of a key at its limit is not read. */
+const readLimitedKeys = async (
+  sql: Sql,
+  queue: QueueRecord,
+  { inMainLane, sinceMsByLane, sinceMsByKey }: Awaited<ReturnType<typeof readRestricted>>,
+  watch: RoomWatch,
+): Promise<Map<string, LimitedKey>> => {
+  const usages = await readKeyUsages(sql, queue, [...sinceMsByKey.keys()]);
+  const lanes = [...usages]
+    .map(([key, usage]) => ({
+      key,
+      room: Math.max(roomOf(usage), watch.lastRoomOf(queue.id, key)),
+      sinceMs: sinceMsByLane.get(key) ?? Infinity,
+    }))
+    .filter(({ room, sinceMs }) => room > 0 && sinceMs < Infinity)
+    .sort((left, right) => left.sinceMs - right.sinceMs)
+    .slice(0, most.lanes);
+  const sample = Math.min(most.atFront, Math.floor(most.inLanes / lanes.length));
+  const valuesOf = (key: string, limit: number): unknown[] => [queue.id, Buffer.from(key, 'utf8'), limit];
+  const [fronts, counts] = await Promise.all([
+    selectEach<KeyRow>(
+      sql,
+      selectLaneFront,
+      lanes.map(({ key }) => valuesOf(key, sample)),
+    ),
+    selectEach<{ lane: Buffer; tasks: number | string }>(
+      sql,
+      countLane,
+      lanes
+        .filter(({ room }) => room > sample)
+        .map(({ key, room }) => valuesOf(key, Math.min(room, Math.floor(most.parked / lanes.length)))),
+    ),
+  ]);
+  const [frontsByKey, countsByKey] = [
+    groupBy(fronts, keyOf),
+    groupBy(counts, ({ lane }) => textOrNull(lane)),
+  ];
+  const keys = new Map<string, LimitedKey>();
+  for (const [key, usage] of usages) {
+    const [main, front] = [inMainLane.get(key) ?? [], frontsByKey.get(key) ?? []];
+    const found = countOf(main) + countOf(countsByKey.get(key) ?? front);
+    if (found > 0 || roomOf(usage) === 0) keys.set(key, { usage, rows: [...main, ...front], found });
+  }
+  return keys;
+};
+
+const readingOf = ({ usage, rows }: LimitedKey, isAskedFor: (row: WaitRow) => boolean): KeyReading => {
+  const ids = rows.filter(isAskedFor).map((row) => row.first_id);
+  return { usage, frontId: ids.toSorted(compareTaskIds)[0] ?? null };
+};
+
+/** Splits a queue's ready tasks into those that overrides hold back and the rest. */
+export const readOverriddenTasks = async (
+  sql: Sql,
+  queue: QueueRecord,
+  { ready, hasWorkers }: { readonly ready: number; readonly hasWorkers: boolean },
+  watch: RoomWatch,
+): Promise<OverriddenTasks> => {
+  const restricted = await readRestricted(sql, queue, ready);
+  const { sinceMsByKey, others } = restricted;
+  const limited = await readLimitedKeys(sql, queue, restricted, watch);
+  const requested = sinceMsByKey.size === 0 ? 'all' : await readRequestedTypes(sql, queue.id);
+  const isUnhandled = ({ type }: WaitRow): boolean =>
+    typeof requested !== 'string' && !requested.has(textOrNull(type));
+  const isAskedFor = (row: WaitRow): boolean => hasWorkers && !isUnhandled(row);
+  const rooms = watch.record(
+    queue.id,
+    new Map([...limited].map(([key, one]) => [key, readingOf(one, isAskedFor)])),
+  );
+  let [count, ignored] = [restricted.count, restricted.count];
+  let [othersSinceMs, unhandled] = [earliestMsOf(others), countOf(others.filter(isUnhandled))];
+  for (const [key, { usage, rows, found }] of limited) {
+    count -= Math.min(found, roomOf(usage));
+    const room = rooms.get(key);
+    if (room === undefined) continue;
+    ignored -= Math.min(found, room.tasks);
+    unhandled += Math.min(countOf(rows.filter(isUnhandled)), room.tasks);
+    othersSinceMs = Math.min(othersSinceMs, Math.max(earliestMsOf(rows), room.sinceMs));
+  }
+  const withinReady = (tasks: number): number => Math.min(ready, Math.max(0, tasks));
   return {
-    count: sinceMsByKey.size === 0 ? 0 : Math.min(ready, Math.max(0, count)),
+    count: withinReady(count),
+    ignored: withinReady(ignored),
     sinceMsByKey,
-    othersSinceMs: others.reduce((earliest, row) => Math.min(earliest, sinceMsOf(row)), Infinity),
-    otherTypes: others.map(({ type, tasks }) => ({ type: textOrNull(type), tasks: Number(tasks) })),
+    keysWithRoom: rooms,
+    othersSinceMs,
+    unhandled,
   };
 };
 

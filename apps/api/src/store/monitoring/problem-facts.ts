@@ -27,6 +27,7 @@ import {
 import { type LostCommits, readLostCommits } from '../failover/primary-server.js';
 import { listQueues, pausedSinceMs, type QueueRecord } from '../queues/queues.js';
 import { readRecentAttempts } from './recent-attempts.js';
+import type { RoomWatch } from './room-watch.js';
 import { type LateSchedule, readLateSchedules } from '../schedules/schedules.js';
 import { readSlowQueues, type SlowQueue } from '../claim/slow-queues.js';
 import { readClock } from '../sql/clock.js';
@@ -52,7 +53,7 @@ export interface QueueFlow {
   readonly waitP95Ms: number | null;
 }
 
-/** The data used to detect a queue's problems. Here `tasks.ready` excludes the `overridden` tasks. */
+/** The data used to detect a queue's problems. Here `tasks.ready` excludes the tasks of `overridden.ignored`. */
 export interface QueueFacts extends Pick<
   QueueNumbers,
   | 'id'
@@ -284,9 +285,9 @@ const readQueueFacts = async (
   sql: Sql,
   records: ReadonlyMap<number, QueueRecord>,
   expected: Expectations,
-  nowMs: number,
+  { nowMs, watch }: { readonly nowMs: number; readonly watch: RoomWatch | undefined },
 ): Promise<QueueFacts[]> => {
-  const { queues: numbers } = await readInstallationNumbers(sql);
+  const { queues: numbers } = await readInstallationNumbers(sql, watch);
   const ids = numbers.map(({ id }) => id);
   const flows = await readSums(sql, selectFlow, ids, {
     width: 'fine',
@@ -316,7 +317,7 @@ const readQueueFacts = async (
       {
         id,
         name,
-        tasks: { ...tasks, ready: tasks.ready - (overridden?.count ?? 0) },
+        tasks: { ...tasks, ready: tasks.ready - (overridden?.ignored ?? 0) },
         overridden,
         oldestReadyAgeMs,
         workers,
@@ -347,12 +348,20 @@ const readQueueFacts = async (
   });
 };
 
-const withRestrictions = async (sql: Sql, queue: QueueFacts, record?: QueueRecord): Promise<QueueFacts> => {
+const withRestrictions = async (
+  sql: Sql,
+  queue: QueueFacts,
+  record: QueueRecord | undefined,
+  nowMs: number,
+): Promise<QueueFacts> => {
   const restrictions = record === undefined ? [] : await readRestrictions(sql, record, limits.overrides);
   if (restrictions.length === 0) return queue;
-  // Drop the wait percentile if a key has lowered limits. That key's tasks wait on purpose, and cannot be excluded,
+  // Drop the wait percentile if lowered limits may have held a key back. That key's tasks wait on purpose, and cannot be excluded,
   // because statistics are not kept per key.
-  const isSkewed = restrictions.some(({ isPause }) => !isPause);
+  const roomSinceMsOf = (key: string): number => queue.overridden?.keysWithRoom.get(key)?.sinceMs ?? nowMs;
+  const isSkewed = restrictions.some(
+    ({ isPause, limitKey }) => !isPause && nowMs - roomSinceMsOf(limitKey) < flowMs,
+  );
   return { ...queue, restrictions, flow: isSkewed ? { ...queue.flow, waitP95Ms: null } : queue.flow };
 };
 
@@ -377,12 +386,15 @@ export const readProblemFacts = async (
   sql: Sql,
   expected: Expectations,
   walk: WaitingWalk,
+  watch?: RoomWatch,
 ): Promise<Omit<ProblemFacts, 'invalidSchedules' | 'oldestTransaction'>> => {
   const nowMs = await readClock(sql);
   const stored = await listQueues(sql);
   const records = new Map(stored.map((queue) => [queue.id, queue]));
-  const plain = await readQueueFacts(sql, records, expected, nowMs);
-  const queues = await Promise.all(plain.map((queue) => withRestrictions(sql, queue, records.get(queue.id))));
+  const plain = await readQueueFacts(sql, records, expected, { nowMs, watch });
+  const queues = await Promise.all(
+    plain.map((queue) => withRestrictions(sql, queue, records.get(queue.id), nowMs)),
+  );
   const leases = await readLongLeases(
     sql,
     queues.filter(({ tasks }) => tasks.in_progress > 0),

@@ -44,7 +44,10 @@ export interface StalledThread {
   readonly blocker: Blocker;
 }
 
-type Queue = Pick<QueueNumbers, 'id' | 'name' | 'tasks' | 'workers' | 'openBreaker' | 'oldestReadyAgeMs'> & {
+type Queue = Pick<
+  QueueNumbers,
+  'id' | 'name' | 'tasks' | 'workers' | 'openBreaker' | 'oldestReadyAgeMs' | 'overridden'
+> & {
   readonly pausedSinceMs: number | null;
 };
 
@@ -193,7 +196,8 @@ const blockerOf = (row: FrontRow, { queues, longTaskIds, restrictions, nowMs }: 
   if (queue === undefined || row.ready_at === null) return null;
   const atMs = row.ready_at.getTime();
   const [state, key] = [stateOfHead(queue, atMs, nowMs), restrictions.get(taskId)];
-  if (key !== undefined && (key.isPause || state === 'ready'))
+  const hasRoom = key !== undefined && queue.overridden?.keysWithRoom.has(key.limitKey) === true;
+  if (key !== undefined && (key.isPause || (state === 'ready' && !hasRoom)))
     return { queueId, named: { queue: queue.name, taskId, key }, state: 'overridden', atMs };
   return { ...where, state, atMs };
 };

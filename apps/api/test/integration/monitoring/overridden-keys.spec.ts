@@ -6,10 +6,23 @@ import { hourMs, repeat, setUpReplica } from '@spool/test-bed/support/task-calls
 import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
 import { Database } from '../../../src/database/database.js';
 import { readInstallationNumbers } from '../../../src/store/monitoring/installation-numbers.js';
+import { RoomWatch, steadyMs } from '../../../src/store/monitoring/room-watch.js';
 import { problemReadsOf } from '../../support/problem-reads.js';
 
 const { spool, here } = setUpReplica();
-const { alertsOf, problemsOf } = problemReadsOf(spool);
+/** Can date its reads back, so that a test need not wait until room has been unused for a while. */
+const watch = new (class extends RoomWatch {
+  agoMs = 0;
+
+  override record(queueId, readings) {
+    const dated = [...readings].map(([key, { usage, frontId }]) => {
+      const bucket = usage.bucket && { ...usage.bucket, atMs: usage.bucket.atMs - this.agoMs };
+      return [key, { frontId, usage: { ...usage, bucket, nowMs: usage.nowMs - this.agoMs } }];
+    });
+    return super.record(queueId, new Map(dated));
+  }
+})();
+const { alertsOf, problemsOf } = problemReadsOf(spool, watch);
 const database = () => spool.application.app.get(Database);
 const ofQueue = 'queue_id = (SELECT id FROM queues WHERE name = ?)';
 const ago = (minutes: number): string => new Date(Date.now() - minutes * 60_000).toISOString();
@@ -29,7 +42,16 @@ const enqueueOld = async (queue: string, count: number, task: object, minutes = 
 const kindsOf = async (queue: string, laterMs = 0) =>
   (await problemsOf(queue, laterMs)).map(({ kind, severity }) => `${kind} ${severity}`);
 const numbersOf = async (queue: string) =>
-  (await database().read(readInstallationNumbers)).queues.find(({ name }) => name === queue);
+  (await database().read((sql) => readInstallationNumbers(sql, watch))).queues.find(
+    ({ name }) => name === queue,
+  );
+const numbersAgo = async (queue: string, agoMs = steadyMs) => {
+  // This call stores the workers that the replica has seen.
+  await spool.call('GET', '/v1/workers');
+  watch.agoMs = agoMs;
+  return await numbersOf(queue).finally(() => (watch.agoMs = 0));
+};
+const minutesWaited = async (queue: string) => Math.floor((await numbersOf(queue)).oldestReadyAgeMs / 60_000);
 
 describe('A queue without overrides', () => {
   it('costs no read of overrides and no look at a lock', async () => {
@@ -111,6 +133,94 @@ describe('A key with its own limits', () => {
     expect(await kindsOf(queue)).toEqual(['no-workers critical']);
     await here.dequeue(queue, { max: 9 });
     expect(await kindsOf(queue)).toEqual(expected);
+  });
+});
+
+/** Parks the tasks of the key `a`, as a claim does when the key has no room. */
+const park = async (queue: string, types?: string[]) => {
+  await change(queue, 'pause');
+  expect(await here.dequeue(queue, { types })).toEqual([]);
+  await change(queue, 'resume');
+};
+const perHour = (tasks: number, burst: number) => ({ rate: { tasks, perMs: hourMs, burst } });
+
+describe.each(['in the main lane', 'parked'])('A limited key whose tasks are %s', (place) => {
+  const prepare = async (queue: string, own: object, types?: string[]) => {
+    await change(queue, 'set-limits', own);
+    if (place === 'parked') await park(queue, types);
+  };
+
+  it.each([
+    ['its slots', {}, { maxInProgress: 200 }, 950, 760],
+    ['its tokens', {}, perHour(1, 40), 50, 20],
+    ['its tokens, if it has more slots', {}, { maxInProgress: 200, ...perHour(1, 45) }, 50, 15],
+    ['the slots of perKey', { maxInProgress: 30 }, perHour(1, 100), 50, 30],
+    ['the tokens of perKey', perHour(1, 35), { maxInProgress: 200 }, 50, 25],
+    ['a limit that all fit into', {}, { maxInProgress: 5_000 }, 50, 0],
+  ])('holds back only the tasks beyond %s', async (...[, perKey, own, ready, count]) => {
+    const queue = await here.makeQueue({ limits: { perKey } });
+    await enqueueOld(queue, ready + 10, { limitKey: 'a' });
+    await prepare(queue, own);
+    expect(await here.dequeue(queue, { max: 10 })).toHaveLength(10);
+    expect(await numbersAgo(queue)).toMatchObject({
+      tasks: { ready },
+      overridden: { count },
+      oldestReadyAgeMs: 0,
+    });
+    expect(await minutesWaited(queue)).toBe(20);
+    expect(await alertsOf(queue)).toMatchObject([{ problems: [{ numbers: { backlog: ready - count } }] }]);
+    expect((await kindsOf(queue)).includes('paused-queue info')).toBe(count > 0);
+  });
+
+  it('shows at once that its type has no worker', async () => {
+    const queue = await here.makeQueue();
+    await enqueueOld(queue, 10, { limitKey: 'a', type: 'mail' }, 21);
+    await enqueueOld(queue, 1_500, { limitKey: 'a', type: 'export' });
+    await prepare(queue, { maxInProgress: 1_210 });
+    await byHand(spool, `UPDATE workers SET types = '["mail"]' WHERE ${ofQueue}`, [queue]);
+    expect(await here.dequeue(queue, { max: 10, types: ['mail'] })).toHaveLength(10);
+    expect(await kindsOf(queue)).toContain('no-workers warning');
+    const { overridden, unhandledTasks } = await numbersOf(queue);
+    expect([overridden.count, unhandledTasks >= 1_000]).toEqual([300, true]);
+  });
+
+  it.each([1, 4])('raises nothing between the tasks that fill its %i slots', async (maxInProgress) => {
+    const queue = await here.makeQueue();
+    await enqueueOld(queue, 40, { limitKey: 'a' });
+    await prepare(queue, { maxInProgress });
+    for (const agoMs of [3 * steadyMs, 2 * steadyMs, steadyMs]) {
+      await here.complete(await here.dequeue(queue, { max: 9 }));
+      const { tasks, overridden, oldestReadyAgeMs } = await numbersAgo(queue, agoMs);
+      expect([tasks.ready - overridden.count, oldestReadyAgeMs]).toEqual([maxInProgress, 0]);
+    }
+    await here.dequeue(queue, { max: 9 });
+    expect(await kindsOf(queue)).toEqual(['paused-queue info']);
+  });
+
+  it('counts a wait only from when the key was last at its limit', async () => {
+    const queue = await here.makeQueue();
+    await enqueueOld(queue, 20, { limitKey: 'a' });
+    await prepare(queue, { maxInProgress: 4 });
+    const held = await here.dequeue(queue, { max: 9 });
+    await numbersAgo(queue, 3 * 60_000);
+    await here.complete(held.slice(1));
+    await numbersAgo(queue);
+    expect([await minutesWaited(queue), await kindsOf(queue)]).toEqual([3, ['paused-queue info']]);
+  });
+});
+
+describe('A key whose room stays unused', () => {
+  it('does not excuse the thread that waits behind its task in another queue', async () => {
+    const [first, second, threadId] = [await here.makeQueue(), await here.makeQueue(), freshName('thread')];
+    await enqueueOld(first, 1, { limitKey: 'a' }, 21);
+    await enqueueOld(first, 1, { limitKey: 'a', threadId });
+    await enqueueOld(second, 1, { threadId }, 10);
+    await change(first, 'set-limits', { maxInProgress: 200 });
+    await here.takeOne(first);
+    await numbersAgo(first);
+    expect(await problemsOf(second)).toMatchObject([
+      { kind: 'blocked-thread', message: expect.stringContaining('waits for a worker or a limit') },
+    ]);
   });
 });
 
