@@ -77,6 +77,19 @@ it('An operator may lower the limits of a key but not raise them, and a viewer m
     await expectShown(page.getByRole('button', { name, disabled: true }));
 });
 
+it('A temporary limit says what applies after its end', async () => {
+  const queue = await calls().makeQueue();
+  await stage.client.overrides.setLimits(queue, 'big', { maxInProgress: 4 });
+  const page = await stage.open(`/queues/${queue}`);
+  await page.getByRole('button', { name: 'Change key big' }).click();
+  await page.getByLabel('Tasks in progress').fill('1');
+  await page.getByLabel('Lasts').selectOption('an hour');
+  await expectText(page, 'applies: no limit. The key’s present limits (4 in progress) do not return.');
+  await expectNoBarrier(page);
+  await page.getByRole('button', { name: 'Set limits' }).click();
+  await expectShown(rowWith(page, table, '1 in progress, then no limit'));
+});
+
 it('Many overrides have pages and a filter', async () => {
   const queue = await calls().makeQueue();
   for (let index = 10; index < 32; index += 1) await pause(queue, `key-${index}`);
@@ -95,7 +108,7 @@ it('A restart whose canary task has a paused key says so, and can go on without 
     await calls().enqueue(queue, { limitKey });
     await calls().fail([await calls().takeOne(queue)]);
   }
-  await pause(queue, 'down');
+  for (const limitKey of ['down', 'up']) await pause(queue, limitKey);
   const { id } = await stage.client.operations.create({
     action: 'restart',
     filter: { queue },

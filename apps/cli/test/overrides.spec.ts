@@ -5,7 +5,7 @@ import { setUpFolder } from '@spool/test-bed/support/eventually.js';
 import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { commandLineOf } from './support/command-line.js';
+import { commandLine, commandLineOf } from './support/command-line.js';
 
 const spool = setUpSpool();
 const tasks = new TaskCalls(spool.call);
@@ -64,6 +64,47 @@ describe('The command line: overrides', () => {
     expect(await printed('next', queue)).toMatch(new RegExp(`in_progress_limit of key acme, ${terms}`));
     await overrides('remove-limits', queue, 'acme');
     expect(await tasks.dequeue(queue)).toHaveLength(1);
+  });
+
+  it.each([
+    [{}, '4', 'no limit of a key. The earlier limits of the key (4 in progress) do not return.'],
+    [
+      { maxInProgress: 1 },
+      '4',
+      '1 in progress. The earlier limits of the key (4 in progress) do not return.',
+    ],
+    [{ maxInProgress: 4 }, '4', '4 in progress.'],
+    [{ maxInProgress: 1 }, '1', null],
+  ])(
+    'says what follows a temporary limit, with perKey %j and %s earlier slots',
+    async (perKey, slots, text) => {
+      const queue = await tasks.makeQueue({ limits: { perKey } });
+      const limit = ['limit', queue, 'acme', '--max-in-progress'];
+      expect((await overrides(...limit, slots)).stderr).toBe('');
+      expect(await overrides(...limit, '1', '--for', '1h')).toMatchObject({
+        code: 0,
+        stderr: text === null ? '' : `When these limits end, the queue's setting applies: ${text}\n`,
+      });
+      const afterwards = { 1: undefined, 4: '4 in progress' }[perKey.maxInProgress];
+      for (const shown of [
+        await printed('queues', 'show', queue),
+        (await overrides('list', '-q', queue)).stdout,
+      ])
+        expect(/, then (no limit|\d in progress)/.exec(shown)?.[1]).toBe(
+          perKey.maxInProgress ? afterwards : 'no limit',
+        );
+      expect((await overrides(...limit, '1', '--for', '1h', '--json')).stderr).toBe('');
+    },
+  );
+
+  it('sets a temporary limit with an API key that may not read the queue', async () => {
+    const queue = await tasks.makeQueue();
+    const { body } = await spool.call('POST', '/v1/api-keys', { name: queue, scopes: ['operate'] });
+    const limit = ['queues', 'overrides', 'limit', queue, 'acme', '--rate', '1/1s', '--until', '+1h'];
+    expect(await commandLine({ SPOOL_URL: spool.url, SPOOL_API_KEY: body.key }).run(limit)).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining('the "perKey" limits of the queue apply'),
+    });
   });
 
   it('says when a longer pause stays', async () => {

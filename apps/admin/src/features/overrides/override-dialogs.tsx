@@ -1,10 +1,10 @@
 /** The dialogs that pause a limit key, or give it its own limits. */
 import { MultiSelect, NativeSelect, SimpleGrid, Stack, TextInput } from '@mantine/core';
 import { type KeyOverride, keyLimitsRequest, limitKey as limitKeySchema, limits } from '@spool/contracts';
-import { useController } from 'react-hook-form';
+import { useController, useWatch } from 'react-hook-form';
 import { z } from 'zod';
-import { usePauseKey, useSetKeyLimits } from '../../api/overrides.js';
-import { useQueueNames } from '../../api/queues.js';
+import { useOverrides, usePauseKey, useSetKeyLimits } from '../../api/overrides.js';
+import { useQueue, useQueueNames } from '../../api/queues.js';
 import { DialogForm } from '../../ui/buttons/buttons.js';
 import { dayMs, hourMs, minuteMs } from '../../ui/format.js';
 import { openDialog } from '../../ui/page/dialogs.js';
@@ -12,6 +12,7 @@ import { useSchemaForm } from '../changes/form-panel.js';
 import { showSuccess } from '../changes/toasts.js';
 import { limit, limitValuesOf } from '../queues/limit-values.js';
 import { describeError } from '../reads/query-result.js';
+import { describeKeyLimit, differsFromPerKey } from './override-text.js';
 
 const durations = [
   { value: '', label: 'until somebody ends it' },
@@ -120,9 +121,26 @@ interface KeyLimitsProps extends Pick<KeyOverride, 'queue' | 'limitKey' | 'limit
   readonly onClose: () => void;
 }
 
+/** Says what applies when temporary limits end, because that is not what they have replaced. */
+const AfterEnd = ({ queue, limitKey }: Pick<KeyOverride, 'queue' | 'limitKey'>) => {
+  const ofQueue = useQueue(queue).data?.limits;
+  const { data } = useOverrides(limitKeySchema.safeParse(limitKey).success ? { queue, limitKey } : { queue });
+  if (ofQueue === undefined) return null;
+  const present = data?.items.find((one) => one.limitKey === limitKey)?.limits ?? null;
+  return (
+    <output className="dialog-text">
+      Afterwards, the queue’s setting for each key applies: {describeKeyLimit(ofQueue.perKey)}.
+      {present !== null &&
+        differsFromPerKey(present, ofQueue.perKey) &&
+        ` The key’s present limits (${describeKeyLimit(present)}) do not return.`}
+    </output>
+  );
+};
+
 const KeyLimitsForm = ({ queue, limitKey, limits: present, onClose }: KeyLimitsProps) => {
   const values = { limitKey, ...limitValuesOf(present ?? {}), forMs: '', reason: present?.reason ?? '' };
-  const { field, submit } = useSchemaForm(limitsForm, values);
+  const { form, field, submit } = useSchemaForm(limitsForm, values);
+  const [forMs, typedKey] = useWatch({ control: form.control, name: ['forMs', 'limitKey'] });
   const { run, isPending, error } = useSetKeyLimits(queue);
   const save = submit((request) =>
     run(
@@ -153,6 +171,7 @@ const KeyLimitsForm = ({ queue, limitKey, limits: present, onClose }: KeyLimitsP
           <TextInput label="Burst" placeholder="0" {...field('rate.burst')} />
         </SimpleGrid>
         <NativeSelect label="Lasts" data={durations} {...field('forMs')} />
+        {forMs !== '' && <AfterEnd queue={queue} limitKey={typedKey} />}
         <TextInput {...reasonField} {...field('reason')} />
         {error !== null && <Failure text={`The limits were not set. ${describeError(error)}`} />}
       </Stack>

@@ -1,6 +1,6 @@
 import type { QueueLimits } from '@spool/contracts';
 import { z } from 'zod';
-import { formatExactDuration } from '../../ui/format.js';
+import { formatCount, formatExactDuration } from '../../ui/format.js';
 import { duration, optionalNumber } from '../../ui/forms/field-values.js';
 
 export const limit = z.object({
@@ -9,6 +9,12 @@ export const limit = z.object({
     .object({ tasks: optionalNumber, perMs: duration, burst: optionalNumber })
     .transform((rate) => (rate.tasks === undefined ? undefined : rate)),
 });
+
+export const describeRate = (rate: QueueLimits['rate']): string | null => {
+  if (rate === undefined) return null;
+  const pace = `${formatCount(rate.tasks)} in ${formatExactDuration(rate.perMs)}`;
+  return rate.burst === 0 ? pace : `${pace}, with a burst of ${formatCount(rate.burst)}`;
+};
 
 export const limitValuesOf = ({ maxInProgress, rate }: QueueLimits = {}): z.input<typeof limit> => ({
   maxInProgress: String(maxInProgress ?? ''),

@@ -1,5 +1,5 @@
 import { Button, Group } from '@mantine/core';
-import type { KeyOverride, OverrideTerms } from '@spool/contracts';
+import type { KeyOverride, OverrideTerms, QueueLimits } from '@spool/contracts';
 import { useState } from 'react';
 import { useOverrides } from '../../api/overrides.js';
 import {
@@ -7,29 +7,30 @@ import {
   RemoveLimitsAction,
   ResumeKeyAction,
 } from '../../features/overrides/override-actions.js';
+import { describeKeyLimit, differsFromPerKey } from '../../features/overrides/override-text.js';
 import { PartResult } from '../../features/reads/query-result.js';
-import { formatCount } from '../../ui/format.js';
 import { TextFilter } from '../../ui/forms/filters.js';
 import { Section } from '../../ui/page/page.js';
 import { actionsColumn, type Column, DataTable, timeColumn } from '../../ui/tables/data-table.js';
 import { Dash, IsolatedText } from '../../ui/text/text.js';
 import { RelativeTime } from '../../ui/time/time.js';
 import { KeyLink } from './backlog-section.js';
-import { describeRate } from './queue-facts.js';
 
 /** A key that is both paused and limited has two rows, because each part has its own reason and end. */
-type Row = Omit<KeyOverride, 'pause'> & { readonly terms: OverrideTerms };
+type Row = Omit<KeyOverride, 'pause'> & {
+  readonly terms: OverrideTerms;
+  readonly perKey: QueueLimits['perKey'];
+};
 
-const rowsOf = ({ pause, limits, ...key }: KeyOverride): Row[] => [
+const rowsOf = ({ pause, limits, ...key }: KeyOverride & Pick<Row, 'perKey'>): Row[] => [
   ...(pause === null ? [] : [{ ...key, limits: null, terms: pause }]),
   ...(limits === null ? [] : [{ ...key, limits, terms: limits }]),
 ];
 
-const describeOverride = ({ limits }: Row): string => {
+const describeOverride = ({ limits, perKey }: Row): string => {
   if (limits === null) return 'Paused';
-  const { maxInProgress, rate } = limits;
-  const slots = maxInProgress === undefined ? null : `${formatCount(maxInProgress)} in progress`;
-  return [slots, describeRate(rate)].filter((part) => part !== null).join('; ');
+  const changesAtEnd = limits.until !== null && differsFromPerKey(limits, perKey);
+  return `${describeKeyLimit(limits)}${changesAtEnd ? `, then ${describeKeyLimit(perKey)}` : ''}`;
 };
 
 const textCell = (text: string | null) =>
@@ -61,7 +62,7 @@ const columns: readonly Column<Row>[] = [
 ];
 
 /** The overrides of a queue; nothing while it has none. */
-export const OverridesSection = ({ queue }: { readonly queue: string }) => {
+export const OverridesSection = ({ queue, perKey }: Pick<Row, 'queue' | 'perKey'>) => {
   const [limitKey, setLimitKey] = useState<string>();
   const [cursors, setCursors] = useState<readonly string[]>([]);
   const first = useOverrides({ queue });
@@ -102,7 +103,7 @@ export const OverridesSection = ({ queue }: { readonly queue: string }) => {
             <DataTable
               label={title}
               columns={columns}
-              rows={items.flatMap(rowsOf)}
+              rows={items.flatMap((override) => rowsOf({ perKey, ...override }))}
               rowKey={(row) => `${row.limits === null} ${row.limitKey}`}
             />
           )

@@ -1,5 +1,6 @@
-import type { Queue, QueueBreaker, QueueDetail, QueueLimits } from '@spool/contracts';
+import type { Queue, QueueBreaker, QueueDetail } from '@spool/contracts';
 import { QueueLink } from '../../features/addresses/links.js';
+import { describeRate } from '../../features/queues/limit-values.js';
 import { formatCount, formatExactDuration } from '../../ui/format.js';
 import { Facts, Section } from '../../ui/page/page.js';
 import { IsolatedText } from '../../ui/text/text.js';
@@ -68,12 +69,6 @@ export const Configuration = ({ queue }: QueueProps) => (
     />
   </Section>
 );
-
-export const describeRate = (rate: QueueLimits['rate']): string | null => {
-  if (rate === undefined) return null;
-  const pace = `${formatCount(rate.tasks)} in ${formatExactDuration(rate.perMs)}`;
-  return rate.burst === 0 ? pace : `${pace}, with a burst of ${formatCount(rate.burst)}`;
-};
 
 const describeSlots = (used: number, most: number | undefined): string =>
   most === undefined ? formatCount(used) : `${formatCount(used)} of ${formatCount(most)}`;

@@ -306,7 +306,7 @@ const QueueDetails = ({ queue, search, onSearch, onConfigurePush }: QueueDetails
       <FailedAttemptsSection query={errors} queue={queue} />
       {isPushed && pushSection}
       <Limits queue={queue} />
-      <OverridesSection key={name} queue={name} />
+      <OverridesSection key={name} queue={name} perKey={queue.limits.perKey} />
       <BacklogSection queue={name} query={backlog} />
       <QueueStatistics queue={name} isPaused={queue.paused} shown={search} onChange={onSearch} />
       <div className="section-columns">

@@ -1,3 +1,4 @@
+import type { SpoolClient } from '@spool/client';
 import type { KeyOverride, OverrideTerms, QueueLimits } from '@spool/contracts';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import {
@@ -12,7 +13,13 @@ import {
 import { withContext } from '../../context.js';
 import { usageError } from '../../errors.js';
 import { formatTime, type Column } from '../../terminal.js';
-import { describeLimit, describeOverride } from './limit-texts.js';
+import {
+  describeAfterwards,
+  describeLimit,
+  describeOverride,
+  describePerKey,
+  differsFromPerKey,
+} from './limit-texts.js';
 import { rateArgument } from './queues-options.js';
 
 interface TermsOptions {
@@ -42,11 +49,25 @@ const ofBothParts = ({ pause, limits }: KeyOverride, textOf: (terms: OverrideTer
 
 const endOf = ({ until }: OverrideTerms): string => (until === null ? '' : ` until ${formatTime(until)}`);
 
-const columns: readonly Column<KeyOverride>[] = [
+/** The result of a read that only adds to a text. The read may fail, for example without the scope `read`. */
+const ifReadable = <Result>(read: Promise<Result>): Promise<Result | undefined> =>
+  read.catch(() => undefined);
+
+const readLimits = async (client: SpoolClient, queue: string): Promise<QueueLimits | undefined> =>
+  (await ifReadable(client.queues.get(queue)))?.limits;
+
+const columnsOf = (limitsByQueue: ReadonlyMap<string, QueueLimits | undefined>): Column<KeyOverride>[] => [
   { title: 'KEY', value: ({ limitKey }) => limitKey },
   { title: 'QUEUE', value: ({ queue }) => queue },
   { title: 'PAUSED', value: ({ pause }) => pause && `yes${endOf(pause)}` },
-  { title: 'LIMITS', value: ({ limits }) => limits && `${describeLimit(limits)}${endOf(limits)}` },
+  {
+    title: 'LIMITS',
+    value: (override) =>
+      override.limits &&
+      describeLimit(override.limits) +
+        endOf(override.limits) +
+        describeAfterwards(override, limitsByQueue.get(override.queue)),
+  },
   { title: 'BY', value: (override) => ofBothParts(override, ({ setBy }) => setBy) },
   { title: 'REASON', value: (override) => ofBothParts(override, ({ reason }) => reason ?? '') },
 ];
@@ -98,6 +119,21 @@ const addPause = (overrides: Command): void => {
     );
 };
 
+/** Says what applies after temporary limits, unless that is the same as during them and before them. */
+const noteOnEnd = (
+  own: NonNullable<KeyOverride['limits']>,
+  replaced: KeyOverride['limits'],
+  ofQueue: QueueLimits | undefined,
+): string | null => {
+  if (ofQueue === undefined)
+    return 'When these limits end, the "perKey" limits of the queue apply. Earlier limits of the key do not return.';
+  const { perKey } = ofQueue;
+  const isLost = replaced !== null && differsFromPerKey(replaced, perKey);
+  if (!isLost && !differsFromPerKey(own, perKey)) return null;
+  const lost = isLost ? ` The earlier limits of the key (${describeLimit(replaced)}) do not return.` : '';
+  return `When these limits end, the queue's setting applies: ${describePerKey(perKey)}.${lost}`;
+};
+
 const addLimit = (overrides: Command): void => {
   withTermsOptions(
     keyCommand(overrides, 'limit', 'Set the own limits of one limit key, in place of those that it had')
@@ -106,7 +142,7 @@ const addLimit = (overrides: Command): void => {
   )
     .addHelpText(
       'after',
-      '\nExample:\n  spool queues overrides limit orders acme --max-in-progress 1 --for 2h',
+      '\nWhen the limits end, "perKey" of the queue applies. Earlier limits of the key do not return.\n\nExample:\n  spool queues overrides limit orders acme --max-in-progress 1 --for 2h',
     )
     .action(
       withContext(async ({ client, output }, queue: string, key: string, options: LimitOptions) => {
@@ -114,8 +150,19 @@ const addLimit = (overrides: Command): void => {
         if (maxInProgress === undefined && rate === undefined)
           throw usageError('Pass --max-in-progress, --rate or both. To stop the key, pause it.');
         const request = { maxInProgress, rate, ...termsOf(options) };
+        const explainsEnd = !output.isJson && (options.for ?? options.until) !== undefined;
+        const before = explainsEnd
+          ? await ifReadable(client.overrides.list({ queue, limitKey: key }))
+          : undefined;
         const override = await client.overrides.setLimits(queue, key, request);
         await output.result(override, sentenceOf(override));
+        if (!explainsEnd || override.limits === null) return;
+        const note = noteOnEnd(
+          override.limits,
+          before?.items[0]?.limits ?? null,
+          await readLimits(client, queue),
+        );
+        if (note !== null) output.note(note);
       }),
     );
 };
@@ -132,11 +179,21 @@ export const addOverrides = (queues: Command): void => {
     .option('-q, --queue <queue>', 'only in this queue')
     .option('--limit-key <key>', 'only this limit key', keyArgument)
     .action(
-      withContext((context, options: ListOptions) =>
-        printList(context, columns, options, (paging) =>
-          context.client.overrides.list({ queue: options.queue, limitKey: options.limitKey, ...paging }),
-        ),
-      ),
+      withContext((context, options: ListOptions) => {
+        const { client, output } = context;
+        const limitsByQueue = new Map<string, QueueLimits | undefined>();
+        return printList(context, columnsOf(limitsByQueue), options, async (paging) => {
+          const page = await client.overrides.list({
+            queue: options.queue,
+            limitKey: options.limitKey,
+            ...paging,
+          });
+          for (const { queue, limits } of output.isJson ? [] : page.items)
+            if (limits !== null && limits.until !== null && !limitsByQueue.has(queue))
+              limitsByQueue.set(queue, await readLimits(client, queue));
+          return page;
+        });
+      }),
     );
   addPause(overrides);
   addLimit(overrides);

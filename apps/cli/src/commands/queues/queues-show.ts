@@ -16,7 +16,7 @@ import {
   type Column,
   type Detail,
 } from '../../terminal.js';
-import { describeLimit, describeOverride } from './limit-texts.js';
+import { describeAfterwards, describeLimit, describeOverride } from './limit-texts.js';
 import { pushDetails } from './push.js';
 import { describeBreakerStatus, describeBreaker } from './queues-breaker.js';
 
@@ -89,11 +89,11 @@ export const readActivity = async ({ client, output }: CommandContext, queue: st
   return { errors, overrides, expired: points.reduce((sum, { expired = 0 }) => sum + expired, 0) };
 };
 
-const overrideDetails = (overrides: readonly KeyOverride[]): Detail[] =>
+const overrideDetails = (overrides: readonly KeyOverride[], { limits }: Queue): Detail[] =>
   overrides.map((override, index) => [
     'override',
     index < shownOverrides
-      ? `${override.limitKey} is ${describeOverride(override)}`
+      ? `${override.limitKey} is ${describeOverride(override)}${describeAfterwards(override, limits)}`
       : `and more; list them with: spool queues overrides list --queue ${override.queue}`,
   ]);
 
@@ -141,7 +141,7 @@ export const showQueue = async (
     ['queue', queue.name],
     ['description', queue.description],
     ['paused', queue.paused ? (queue.pauseReason ?? 'yes') : 'no'],
-    ...overrideDetails(overrides),
+    ...overrideDetails(overrides, queue),
     ['breaker state', describeBreakerStatus(queue)],
     ['enqueued', counts.ready + counts.scheduled + counts.backoff + counts.waiting],
     ['  ready', counts.ready],
