@@ -10,6 +10,7 @@ import {
   pickRestarts,
   resumeGroup,
   retryGroup,
+  withoutPaused,
 } from './group-canary.js';
 
 const size = 2;
@@ -24,11 +25,17 @@ const group = (name: string, canaries = [], others = {}) => ({
 const passed = (name: string) => group(name, [tried('passed'), tried('passed')]);
 const stopped = (name: string, others = {}) => group(name, [tried('failed_again', 'x', true)], others);
 
-/** Each task is its group, its thread or `-`, and the hold of that thread. */
+/** Each task is its group, its thread or `-`, and the hold of that thread. A leading `!` makes it paused. */
 const pendingOf = (tasks: string[]) =>
   tasks.map((text, index) => {
-    const [name, thread, hold = null] = text.split(' ');
-    return { index, group: name, threadKey: thread === '-' ? null : thread, hold };
+    const [name, thread, hold = null] = text.replace('!', '').split(' ');
+    return {
+      index,
+      group: name,
+      threadKey: thread === '-' ? null : thread,
+      hold,
+      isPaused: text.startsWith('!'),
+    };
   });
 
 /** The indexes of the picked tasks, with `?` for a canary task. */
@@ -36,6 +43,27 @@ const pick = (tasks: string[], groups, options = {}) =>
   pickRestarts(pendingOf(tasks), groups, { size, limit: 9, triesHeld: false, ...options })
     .map(({ task, isCanary }) => `${task.index}${isCanary ? '?' : ''}`)
     .join(' ');
+
+describe('A paused task', () => {
+  it.each([
+    [['!a -', 'a -', 'a -', 'a -'], {}, '1? 2?'],
+    [['!a -', 'a -'], { isWhole: true }, '1?'],
+    [['!a -', '!a -', 'b -'], {}, '2?'],
+    [['!a -', '!a -', 'b -'], { isWhole: true }, '0? 1? 2?'],
+    [['!a x', 'a x'], { isWhole: true }, ''],
+    [['!a x', 'a x'], { triesHeld: true }, '0?'],
+    [['!done x', 'a x', 'a y'], {}, '0 2?'],
+    [['!done x', 'a x own'], {}, '0 1?'],
+    [['done x', 'a x'], {}, '0 1?'],
+  ])('is the last choice for a canary: %j with %j gives "%s"', (tasks, options, picked) => {
+    expect(pick(tasks, [group('a'), group('b'), passed('done')], options)).toBe(picked);
+  });
+
+  it('keeps the later tasks of its thread out of a plain canary', () => {
+    const pending = pendingOf(['a x', '!a x', 'a x', '!a -', 'a -', 'a y', 'a y']);
+    expect(withoutPaused(pending).map(({ index }) => index)).toEqual([0, 4, 5, 6]);
+  });
+});
 
 describe('The state of an error group', () => {
   it.each([

@@ -34,6 +34,8 @@ export interface PendingRestart {
   readonly threadKey: string | null;
   /** Whether the task's thread is held: `own` if this task's death caused the hold, `other` for any other hold. */
   readonly hold: 'own' | 'other' | null;
+  /** Whether the task would wait for a paused queue or limit key: its own, or that of the first task of its thread. */
+  readonly isPaused?: boolean | undefined;
 }
 
 export type GroupState = 'waiting' | 'canary' | 'passed' | 'stopped' | 'forced' | 'untested';
@@ -119,10 +121,12 @@ export interface PickOptions {
   readonly size: number;
   readonly limit: number;
   /**
-   * Whether to pick canary tasks from threads that are on hold. Such a task cannot run until the hold ends, so the
+   * Whether to pick any canary task that is paused, or whose thread is on hold. Such a task cannot run yet, so the
    * caller sets this only when nothing else is left to do.
    */
   readonly triesHeld: boolean;
+  /** Whether `pending` has all pending tasks. If so, a group that has only paused tasks left tries those. */
+  readonly isWhole?: boolean;
 }
 
 /**
@@ -132,11 +136,15 @@ export interface PickOptions {
 export const pickRestarts = <Task extends PendingRestart>(
   pending: readonly Task[],
   groups: readonly CanaryGroup[],
-  { size, limit, triesHeld }: PickOptions,
+  { size, limit, triesHeld, isWhole = false }: PickOptions,
 ): PickedRestart<Task>[] => {
   const allowances = new Map(groups.map((group) => [group.group, allowanceOf(group, size)]));
   const running = groups.flatMap(({ canaries, isForced }) => (isForced ? [] : canaries)).filter(isRunning);
   const closed = new Set([...running, ...groups.flatMap(deathsOf)].map(({ threadKey }) => threadKey));
+  const groupsWithChoice = new Set(
+    pending.flatMap(({ group, isPaused }) => (isPaused === true ? [] : group)),
+  );
+  const pausedThreads = new Set<string | null>();
   const picked: PickedRestart<Task>[] = [];
   for (const task of pending) {
     if (picked.length >= limit) break;
@@ -146,7 +154,10 @@ export const pickRestarts = <Task extends PendingRestart>(
     // Earlier tasks never block a task whose death has put its thread on hold. Its restart goes to the front of the
     // thread (R23), and no task of the thread can run before that.
     const isEligible = threadKey === null || hold === 'own' || !closed.has(threadKey);
-    const isPicked = isEligible && allowance > 0 && (!isCanary || hold !== 'other' || triesHeld);
+    const isPaused = task.isPaused === true || (hold !== 'own' && pausedThreads.has(threadKey));
+    if (isPaused && threadKey !== null) pausedThreads.add(threadKey);
+    const isAvoided = hold === 'other' || (isPaused && (!isWhole || groupsWithChoice.has(group)));
+    const isPicked = isEligible && allowance > 0 && (!isCanary || !isAvoided || triesHeld);
     if (isPicked) {
       picked.push({ task, isCanary });
       allowances.set(group, allowance - 1);
@@ -154,6 +165,18 @@ export const pickRestarts = <Task extends PendingRestart>(
     if (!isPicked || isCanary) closed.add(threadKey);
   }
   return picked;
+};
+
+/**
+ * Returns the tasks that can be the canary of a whole restart: those that are not paused, and would overtake no paused
+ * task of their thread.
+ */
+export const withoutPaused = <Task extends PendingRestart>(pending: readonly Task[]): Task[] => {
+  const pausedThreads = new Set<string | null>();
+  return pending.filter(({ threadKey, isPaused = false }) => {
+    if (isPaused && threadKey !== null) pausedThreads.add(threadKey);
+    return !isPaused && !pausedThreads.has(threadKey);
+  });
 };
 
 /**

@@ -16,8 +16,8 @@ export const PausedKeysWarning = ({ queue }: { readonly queue: string }) => {
   return (
     <p className="section-text">
       Queue {queue} has paused keys: <IsolatedText text={keys.join(', ')} />
-      {paused.length > shownKeys && ' and more'}. Their tasks would wait until they are resumed, even as
-      canary tasks.
+      {paused.length > shownKeys && ' and more'}. Their tasks would wait until they are resumed, and are
+      canary tasks only if no others remain.
     </p>
   );
 };

@@ -1,6 +1,6 @@
 /**
  * The extra steps of a restart with `canaryPerGroup` (R29). Such a restart first tries a few tasks of each error group,
- * called its canary tasks.
+ * called its canary tasks. This file also picks the tasks of a plain `canary`.
  */
 import { limits, type OperationGroup, type OperationGroupRequest, operationOutcome } from '@spool/contracts';
 import {
@@ -15,6 +15,7 @@ import {
   pickRestarts,
   resumeGroup,
   retryGroup,
+  withoutPaused,
 } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { listedMessage } from '../../shared/attempt-summary.js';
@@ -31,7 +32,9 @@ import {
   type StoredGroup,
   storeOperationGroup,
 } from '../../store/operations/operation-groups.js';
+import { type CoveredTask, readAtPlaces, readPending } from '../../store/operations/operation-tasks.js';
 import type { OperationRecord } from '../../store/operations/operations.js';
+import { hasPauses, markPaused } from '../../store/operations/paused-restarts.js';
 import { readHolds } from '../../store/threads/thread-holds.js';
 
 /** Stores the operation's error groups. Throws `validation_failed` if there are too many. */
@@ -43,29 +46,49 @@ export const createGroups = async (sql: Sql, operationId: string): Promise<void>
 
 const firstPageSize = 500;
 
-/**
- * Picks the next tasks to restart. If none of the pending tasks read so far can be restarted yet, it reads more of
- * them, doubling the total each time.
- */
+/** Yields ever longer lists of an operation's first pending tasks, doubling the length until the list has them all. */
+async function* readGrowing(sql: Sql, operationId: string, marksPaused: boolean) {
+  let pending: PendingPlace[] = [];
+  for (let isWhole = false; !isWhole;) {
+    const pageSize = Math.max(firstPageSize, pending.length);
+    const page = await readPendingPlaces(sql, operationId, pending.at(-1)?.place ?? 0, pageSize);
+    pending = pending.concat(marksPaused ? await markPaused(sql, operationId, page) : page);
+    isWhole = page.length < pageSize;
+    yield { pending, isWhole };
+  }
+}
+
+/** Picks the next tasks of a restart with `canaryPerGroup`. It reads on until it finds a task to restart. */
 export const findNextRestarts = async (
   sql: Sql,
   operationId: string,
   options: { readonly size: number; readonly limit: number },
 ): Promise<{ readonly groups: StoredGroup[]; readonly picked: PickedRestart<PendingPlace>[] }> => {
-  const groups = await readOperationGroups(sql, operationId);
-  let pending: PendingPlace[] = [];
-  for (;;) {
-    const pageSize = Math.max(firstPageSize, pending.length);
-    const page = await readPendingPlaces(sql, operationId, pending.at(-1)?.place ?? 0, pageSize);
-    pending = pending.concat(page);
-    const picked = pickRestarts(pending, groups, { ...options, triesHeld: false });
+  const [groups, marksPaused] = await Promise.all([readOperationGroups(sql, operationId), hasPauses(sql)]);
+  for await (const { pending, isWhole } of readGrowing(sql, operationId, marksPaused)) {
+    const picked = pickRestarts(pending, groups, { ...options, isWhole, triesHeld: false });
     if (picked.length > 0) return { groups, picked };
-    if (page.length < pageSize)
-      return {
-        groups,
-        picked: pickRestarts(pending, groups, { ...options, triesHeld: !awaitsCanary(groups) }),
-      };
+    if (isWhole && !awaitsCanary(groups))
+      return { groups, picked: pickRestarts(pending, groups, { ...options, triesHeld: true }) };
   }
+  return { groups, picked: [] };
+};
+
+/**
+ * Reads the next tasks of an operation without `canaryPerGroup`. Until its `canary` has passed, it leaves out paused
+ * tasks, unless no others remain.
+ */
+export const readNextTasks = async (
+  sql: Sql,
+  { id, canary, isPastCanary }: OperationRecord,
+  limit: number,
+): Promise<CoveredTask[]> => {
+  if (canary !== null && !isPastCanary && (await hasPauses(sql)))
+    for await (const { pending } of readGrowing(sql, id, true)) {
+      const places = withoutPaused(pending).map(({ place }) => place);
+      if (places.length > 0) return await readAtPlaces(sql, id, places.slice(0, limit));
+    }
+  return await readPending(sql, id, limit);
 };
 
 /**

@@ -22,7 +22,6 @@ import {
   noTaskId,
   readAtPlaces,
   readOperationCounts,
-  readPending,
   readProcessedBelow,
   storeOutcomes,
   type SubjectOutcome,
@@ -36,7 +35,7 @@ import {
 } from '../../store/operations/operations.js';
 import { readClock } from '../../store/sql/clock.js';
 import { erase } from './erasure.js';
-import { findNextRestarts } from './group-canaries.js';
+import { findNextRestarts, readNextTasks } from './group-canaries.js';
 import {
   type Action,
   deadTaskActions,
@@ -214,7 +213,7 @@ const recordOutcomes = (
 
 const work = async (step: Step, limit: number): Promise<StepResult> => {
   const { transaction, operation } = step;
-  const pending = await readPending(transaction.sql, operation.id, limit);
+  const pending = await readNextTasks(transaction.sql, operation, limit);
   return saveWork(step, await actions[operation.action].apply(step, pending));
 };
 
@@ -273,9 +272,10 @@ const undo = async (step: Step, limit: number): Promise<StepResult> => {
   return saveOperation(step, { undoPlace: last.place }, { undone });
 };
 
-const readNextToDo = async (sql: Sql, { id, parameters }: OperationRecord): Promise<CoveredTask[]> => {
+const readNextToDo = async (sql: Sql, operation: OperationRecord): Promise<CoveredTask[]> => {
+  const { id, parameters } = operation;
   const size = parameters?.canaryPerGroup;
-  if (size === undefined) return await readPending(sql, id, 1);
+  if (size === undefined) return await readNextTasks(sql, operation, 1);
   const { picked } = await findNextRestarts(sql, id, { size, limit: 1 });
   return await readAtPlaces(
     sql,
