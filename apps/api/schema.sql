@@ -408,8 +408,10 @@ CREATE TABLE rate_buckets (
   `expires_at` DATETIME(3),
   -- Grows with each lock, so that claims on two nodes of a cluster conflict (ADR 34).
   `claims` BIGINT UNSIGNED NOT NULL DEFAULT 0,
-  -- In the row of the whole queue: as JSON, when workers last left a slot or token to other task types (L9).
+  -- Only replicas of 0.7.0 use this column.
   `yields` TEXT,
+  -- In the row of the whole queue: as JSON, which task types wait for a limit, and whose turn it is (L9).
+  `turns` MEDIUMTEXT,
   PRIMARY KEY (queue_id, limit_key),
   KEY rate_buckets_by_expiry (expires_at)
 );

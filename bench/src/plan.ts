@@ -143,6 +143,7 @@ export const plan: readonly PlannedWorkload[] = [
   { workload: 'disk-space', sides: binlog, rounds: { short: 0, full: 1 }, size: { short: 1, full: 1 } },
   { workload: 'urgent-tasks', ...ofLimits },
   { workload: 'other-types', ...ofLimits },
+  { workload: 'taking-turns', ...ofLimits },
   { workload: 'locked-limits', ...ofLimits },
   { workload: 'changed-limits', ...ofLimits },
   { workload: 'waiting-keys', ...ofLimits },

@@ -19,7 +19,7 @@ import { libraries } from './libraries.js';
 import { changedLimits, lockedLimits } from './limits/limit-rows.js';
 import { pausedCustomer } from './limits/paused-customer.js';
 import { slowRate, waitingKeys } from './limits/rates.js';
-import { otherTypes, urgentTasks } from './limits/task-types.js';
+import { otherTypes, takingTurns, urgentTasks } from './limits/task-types.js';
 import { pushInManyQueues, requestsInManyQueues } from './many-queues.js';
 import { callsInThreads, callsWithoutThreads } from './ordinary-calls.js';
 import { plainRequests } from './plain-requests.js';
@@ -73,6 +73,7 @@ export const workloads = {
   isolation: onSpool(isolation),
   'urgent-tasks': onSpool(urgentTasks),
   'other-types': onSpool(otherTypes),
+  'taking-turns': onSpool(takingTurns),
   'locked-limits': onSpool(lockedLimits),
   'changed-limits': onSpool(changedLimits),
   'waiting-keys': onSpool(waitingKeys),

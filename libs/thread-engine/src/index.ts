@@ -23,4 +23,4 @@ export * from './restart-order.js';
 export * from './room.js';
 export * from './stuck.js';
 export * from './thread.js';
-export * from './yields.js';
+export * from './turns.js';

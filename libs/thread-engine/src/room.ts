@@ -20,7 +20,7 @@ import {
 } from './limit.js';
 import { splitRank } from './ordering.js';
 import { limitOfKey, noOverride, type Overridden, type Override, overrideAt } from './override.js';
-import { type Yield, Yields } from './yields.js';
+import { type StoredTurns, Turns } from './turns.js';
 
 export interface QueueLimits extends Limit {
   readonly perKey?: Limit | undefined;
@@ -32,7 +32,7 @@ export interface QueueUsage {
   /** The token buckets, with null for a full bucket. Buckets for limit keys can be added later with `addBucket`. */
   readonly buckets: ReadonlyMap<string, Bucket | null>;
   readonly breaker: { readonly policy: BreakerPolicy; readonly breaker: Breaker } | null;
-  readonly yields?: readonly Yield[] | undefined;
+  readonly turns?: StoredTurns | undefined;
   readonly nowMs: number;
 }
 
@@ -60,7 +60,7 @@ export class Room<KeyOverride extends Override = Override> {
   /** The buckets from which tokens were taken, by limit key. */
   readonly changedBuckets = new Map<string, ReturnType<typeof takeTokens>>();
   hasStartedProbe = false;
-  readonly yields: Yields;
+  readonly turns: Turns;
   /** The limit keys for which the current caller must leave one slot or token free for other task types (L9). */
   readonly leftFree = new Set<string>();
   private readonly buckets: Map<string, Bucket | null>;
@@ -80,32 +80,39 @@ export class Room<KeyOverride extends Override = Override> {
     this.inProgress = new Map(usage.inProgress);
     this.buckets = new Map(usage.buckets);
     this.breaker = usage.breaker;
-    this.yields = new Yields(usage.yields ?? [], usage.nowMs);
+    this.turns = new Turns(usage.turns, this);
   }
 
   /** How many more tasks may start in the queue. */
   get ofQueue(): number {
-    const usage = this.usageOf(wholeQueue);
-    const ofLimit = allowanceOf(this.limits, usage, this.nowMs);
-    if (this.breaker === null) return this.afterYield(wholeQueue, ofLimit);
-    const { policy, breaker } = this.breaker;
-    const ofBreaker = breakerAllowance(policy, breaker, usage.inProgress, this.nowMs);
-    return this.afterYield(wholeQueue, Math.min(ofLimit, ofBreaker));
+    return this.afterYield(wholeQueue, this.allowanceOfQueue());
+  }
+
+  /** Whether the limit key of a task can decide if the task may start. */
+  get dependsOnKeys(): boolean {
+    return isLimiting(this.limits.perKey) || this.overridden !== 'none';
   }
 
   /** How many more tasks of a key may start. Call `addBucket` and `addOverride` for the key first. */
   ofKey(key: string): number {
-    if (this.overrideOf(key).pause !== null) return 0;
-    const ofLimit = allowanceOf(this.limitOf(key), this.usageOf(key), this.nowMs);
+    const ofLimit = this.allowanceOfKey(key);
     // With an open breaker, the queue starts only one task anyway. So if the key allows even one task, any of its tasks
     // may be chosen as that probe.
     return this.probe !== null && ofLimit > 0 ? Infinity : this.afterYield(key, ofLimit);
   }
 
+  isKeyPaused(key: string): boolean {
+    return this.overrideOf(key).pause !== null;
+  }
+
+  /** Whether a task with this key could start, whoever claims it. Pass {@link wholeQueue} for a task without a key. */
+  letsStart(key: string): boolean {
+    return this.allowanceOfQueue() > 0 && this.allowanceOfKey(key) > 0;
+  }
+
   /** Keeps the tasks that the limits of their keys allow, in order. */
   admit<Task extends Keyed>(tasks: readonly Task[]): readonly Task[] {
-    const mayRefuse = isLimiting(this.limits.perKey) || this.overridden !== 'none';
-    return mayRefuse ? admitByKey(tasks, (key) => this.ofKey(key)) : tasks;
+    return this.dependsOnKeys ? admitByKey(tasks, (key) => this.ofKey(key)) : tasks;
   }
 
   /**
@@ -216,7 +223,7 @@ export class Room<KeyOverride extends Override = Override> {
   }
 
   /**
-   * The time until a probe is due, an empty bucket gets a token, or a yield ends, whichever comes first (L6). Undefined
+   * The time until a probe is due, an empty bucket gets a token, or room is no longer kept for other task types, whichever comes first (L6). Undefined
    * if none of these is pending.
    */
   get retryInMs(): number | undefined {
@@ -224,8 +231,7 @@ export class Room<KeyOverride extends Override = Override> {
     let firstMs = dueForMs < 0 ? -dueForMs : Infinity;
     for (const key of this.buckets.keys())
       firstMs = Math.min(firstMs, (this.rateFreeAtMsOf(key) ?? Infinity) - this.nowMs);
-    for (const { limitKey, untilMs } of this.yields.current)
-      if (this.leftFree.has(limitKey)) firstMs = Math.min(firstMs, untilMs - this.nowMs);
+    firstMs = Math.min(firstMs, this.turns.keptForMs);
     return firstMs === Infinity ? undefined : firstMs;
   }
 
@@ -249,6 +255,18 @@ export class Room<KeyOverride extends Override = Override> {
     return { inProgress: this.inProgress.get(key) ?? 0, bucket: this.buckets.get(key) ?? null };
   }
 
+  private allowanceOfQueue(): number {
+    const usage = this.usageOf(wholeQueue);
+    const ofLimit = allowanceOf(this.limits, usage, this.nowMs);
+    if (this.breaker === null) return ofLimit;
+    const { policy, breaker } = this.breaker;
+    return Math.min(ofLimit, breakerAllowance(policy, breaker, usage.inProgress, this.nowMs));
+  }
+
+  private allowanceOfKey(key: string): number {
+    return this.isKeyPaused(key) ? 0 : allowanceOf(this.limitOf(key), this.usageOf(key), this.nowMs);
+  }
+
   private afterYield(key: string, allowance: number): number {
     return this.leftFree.has(key) ? Math.max(0, allowance - 1) : allowance;
   }
@@ -264,7 +282,7 @@ export class Room<KeyOverride extends Override = Override> {
   }
 
   private tokensOf(key: string): number {
-    return freeTokens(this.limitOf(key), this.usageOf(key), this.nowMs);
+    return this.afterYield(key, freeTokens(this.limitOf(key), this.usageOf(key), this.nowMs));
   }
 }
 

@@ -8,6 +8,10 @@
  * In `other-types`, two queues take turns: first, second, second, first. Only the second has the other type.
  * With `no-worker` and `busy-worker`, 100 earlier tasks of that type wait, and the queue has two slots or a rate.
  * With `idle-worker`, 20,000 tasks of one key are parked, and the worker of the other type has nothing to do.
+ *
+ * In `taking-turns`, two types have the same priority and one worker each. With `apart`, the workers call different
+ * replicas. First, five tasks of the idle worker arrive one after the other behind 1,000 `bulk` tasks. Then the rate of
+ * two busy types is compared with the rate of one.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import { median, ratioReading, type Reading, secondsText, sized, tasksText } from '../../readings.js';
@@ -19,6 +23,8 @@ import { MeasuredQueue, type WorkerPlan } from './measured-queue.js';
 const limitsOf = {
   slots: { maxInProgress: 2 },
   'key-slots': { perKey: { maxInProgress: 2 } },
+  'one-slot': { maxInProgress: 1 },
+  'five-slots': { maxInProgress: 5 },
   rate: { rate: { tasks: 20, perMs: 1_000 } },
 };
 const limitNames = ['slots', 'key-slots', 'rate'] as const;
@@ -152,6 +158,62 @@ export const otherTypes: Workload<SpoolSide> = {
         for (const limit of chosenOf(limitNames, choice))
           runs[`${other}, ${limit}`] = await besideWaitingType(side, limit, other === 'busy-worker', turnMs);
     }
+    return sideBySide(runs);
+  },
+};
+
+const turnLimitNames = ['one-slot', 'five-slots', 'key-slots', 'rate'] as const;
+const mail = { limitKey: 'customer', type: 'mail' };
+const turnTaskMs = 20;
+
+const takeTurns = async (
+  side: SpoolSide,
+  limit: (typeof turnLimitNames)[number],
+  place: (typeof placeNames)[number],
+  turnMs: number,
+): Promise<WorkloadRun> => {
+  const create = (name: string) =>
+    MeasuredQueue.create(side, `${limit}-${place}-${name}`, { limits: limitsOf[limit] });
+  const [alone, beside] = [await create('alone'), await create('beside')];
+  const bulkWorker = { replica: 0, concurrency: 8, type: bulk.type, handlerMs: turnTaskMs };
+  const mailWorker = { ...bulkWorker, replica: place === 'apart' ? 1 : 0, type: mail.type };
+  const waitsMs: number[] = [];
+  await beside.topUp(1_000, () => bulk);
+  await beside.withWorkers([bulkWorker, mailWorker], async () => {
+    while (waitsMs.length < 5) {
+      await pause(urgentEveryMs).then(() => beside.topUp(1_000, () => bulk));
+      const sentAtMs = performance.now();
+      const [{ number } = { number: -1 }] = await beside.enqueue(1, () => mail);
+      while (!beside.starts.has(number) && performance.now() < sentAtMs + patienceMs) await pause(5);
+      waitsMs.push((beside.starts.get(number)?.atMs ?? performance.now()) - sentAtMs);
+    }
+  });
+  const most = Math.max(1_000, (5 * turnMs) / turnTaskMs);
+  await beside.enqueue(3 * most, () => mail);
+  const turnOf = (queue: MeasuredQueue, workers: readonly WorkerPlan[]) => async () => {
+    await queue.topUp(most, () => bulk);
+    return await queue.rateWith(workers, turnMs);
+  };
+  const readings: Reading[] = [
+    { metric: 'median wait', unit: 'ms', value: median(waitsMs) },
+    { metric: 'longest wait', unit: 'ms', value: Math.max(...waitsMs) },
+    ...(await compareRates(turnOf(alone, [bulkWorker]), turnOf(beside, [bulkWorker, mailWorker]))),
+  ];
+  return {
+    readings: sized(secondsText(turnMs / 1_000), readings),
+    violations: [...alone.violations, ...beside.violations],
+  };
+};
+
+export const takingTurns: Workload<SpoolSide> = {
+  question:
+    'How long does a task wait behind a backlog of another type, and what do turns cost two busy types?',
+  variants: [...turnLimitNames, ...placeNames],
+  async run(side, size, _endpoint, choice) {
+    const runs: Record<string, WorkloadRun> = {};
+    for (const limit of chosenOf(turnLimitNames, choice))
+      for (const place of chosenOf(placeNames, choice))
+        runs[`${limit}, ${place}`] = await takeTurns(side, limit, place, durationMsOf(2_000, size, choice));
     return sideBySide(runs);
   },
 };

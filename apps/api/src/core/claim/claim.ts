@@ -12,23 +12,23 @@
  */
 import { isExpiredAt, type SuspectRoom } from '@spool/thread-engine';
 import { idsOf } from '../../shared/collections.js';
-import { findBusyLimits, lockLimits } from '../../store/claim/limit-locks.js';
 import { isLimited, type QueueRecord } from '../../store/queues/queues.js';
 import { markClaimed, type ReadyTask } from '../../store/claim/ready-index.js';
 import { ReadyReader } from '../../store/claim/ready-reader.js';
 import { QueueSeparated } from '../transaction/batch-errors.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
+import { digestOf } from '../transaction/type-scans.js';
 import { conflictOverLimits, findClaimedQueues, hasSameLimits } from './claimed-queues.js';
 import type { ClaimGroup } from './claim-request.js';
 import { lockInAllLanes } from './key-lanes.js';
 import { type Chosen, type ClaimShares, insertLeasesOf } from './lease-tasks.js';
+import { lockRooms } from './lock-rooms.js';
 import type { LockedReady, Selection } from './main-lane.js';
 import { roomWithPauses } from './paused-keys.js';
 import { lockProbe } from './probes.js';
 import { reserveMembers } from './reserve.js';
-import { admit, type Asking, readRooms, type StoredRoom, storeRooms, unlimitedRoom } from './rooms.js';
+import { admit, loadNotedKeys, storeRooms, unlimitedRoom } from './rooms.js';
 import { Suspects } from './suspects.js';
-import { lockYielding } from './yielding.js';
 
 /**
  * What is left in the queue for a group of callers after their claim:
@@ -36,7 +36,7 @@ import { lockYielding } from './yielding.js';
  * - `empty`: no task is ready.
  * - `blocked`: a limit, the breaker or a pause may be holding tasks back. Also used if the group's claim was skipped.
  * - `suspects`: only suspects are left, and none of these workers may take them (R33).
- * - `yielded`: there are tasks, but the last slot or token is briefly left to workers for other task types (L9).
+ * - `yielded`: there are tasks, but the last slot or token is kept for waiting workers of other task types (L9).
  * - `locked`: unknown, because another transaction has locked the queue's limits.
  */
 export type Remainder = 'ready' | 'empty' | 'blocked' | 'suspects' | 'yielded' | 'locked';
@@ -52,6 +52,8 @@ export interface Claim {
   readonly remainder: Remainder;
   /** The time until a rate, an open breaker or the end of a yield allows the next task (L6). */
   readonly retryInMs?: number | undefined;
+  /** True if a full limit has stopped callers that have no note yet, although other types compete for it (L9). */
+  readonly mayNeedNote?: boolean;
 }
 
 interface GroupClaim extends Selection {
@@ -131,40 +133,6 @@ export const claimTasks = async (
 };
 
 /**
- * Locks the limits of each limited queue, and reads its room: how many tasks may start. Queues without limits cost no
- * statement. The result omits a queue if another transaction holds its lock and the claim may not wait.
- *
- * This lock makes a limit hold across replicas. Every claim in a limited queue locks the same row until its leases are
- * committed. Only then can the next claim count the leases and read the token bucket, and at READ COMMITTED it sees
- * everything that earlier claims took (L1, L2). Slots are counted from the leases, so no counter can drift (L5). The
- * breaker's row serializes probes, the test tasks of an open breaker, in the same way (B2).
- */
-const lockRooms = async (
-  transaction: TaskTransaction,
-  callers: readonly Asking[],
-  mayWait: boolean,
-): Promise<Map<number, StoredRoom>> => {
-  const { sql, limitWaits } = transaction;
-  const limited = [...new Set(callers.map(({ queue }) => queue))].filter(isLimited);
-  if (limited.length === 0) return new Map();
-  const awaited = limited.filter(({ id }) => mayWait && limitWaits.mayWait(id));
-  const tried = limited.filter((queue) => !awaited.includes(queue));
-  lockLimits(sql, awaited);
-  const lockRest = async (): ReturnType<typeof readRooms> => {
-    const busy = tried.length === 0 ? new Map<number, number>() : await findBusyLimits(sql, tried);
-    for (const { id } of tried) limitWaits.noteTried(id, busy.get(id));
-    const free = tried.filter(({ id }) => !busy.has(id));
-    lockLimits(sql, free);
-    return await readRooms(sql, [...awaited, ...free], callers);
-  };
-  const { rooms, queues } = await (awaited.length === 0 ? lockRest() : limitWaits.during(lockRest()));
-  const changed = limited.find((queue) => rooms.has(queue.id) && !hasSameLimits(queue, queues.get(queue.id)));
-  if (changed !== undefined) throw await conflictOverLimits(transaction, changed);
-  transaction.cache.noteQueues(queues.values());
-  return rooms;
-};
-
-/**
  * The maximum number of rounds in a claim (see `roundsOf`). Each costs at least one round trip, which delays every
  * queue in the transaction.
  */
@@ -193,15 +161,18 @@ const roundsOf = (claims: readonly GroupClaim[]): GroupClaim[][] => {
 const overlap = (left: Selection['types'], right: Selection['types']): boolean =>
   left === undefined || right === undefined || left.list.some((type) => right.has(type));
 
-/** Locks a group's tasks. Only a group with a type filter can starve other types, so only such a group yields (L9). */
-const lockFirst = (claim: GroupClaim): Promise<LockedReady> => {
-  const { queue, room, types, group } = claim;
-  const yields =
-    types !== undefined &&
-    isLimited(queue) &&
-    room.probe === null &&
-    group.requests.every(({ mayYield }) => mayYield);
-  return yields ? lockYielding(claim, types, lockTasks) : lockTasks(claim);
+const lockFirst = (claim: GroupClaim): Promise<LockedReady> =>
+  claim.room.turns.notes.length === 0 ? lockTasks(claim) : lockInTurn(claim);
+
+/** Locks a group's tasks, but leaves a limit's last slot or token to callers of other types that come first (L9). */
+const lockInTurn = async (claim: GroupClaim): Promise<LockedReady> => {
+  const { transaction, queue, room, types, group } = claim;
+  const mayYield = room.probe === null && group.requests.every((request) => request.mayYield);
+  await loadNotedKeys(claim);
+  let locked = await lockTasks(claim);
+  while (mayYield && room.turns.yieldTo(digestOf(types), locked.tasks)) locked = await lockTasks(claim);
+  if (room.turns.hasOffered) transaction.offeredQueueIds.add(queue.id);
+  return locked;
 };
 
 /**
@@ -221,7 +192,12 @@ const choose = async (claim: GroupClaim, first: LockedReady): Promise<Decision> 
   const { transaction, reader, room, suspects, group } = claim;
   const { sql } = transaction;
   if (first.end === 'blocked')
-    return { queue: claim.queue, remainder: remainderOf(claim, first, 0), retryInMs: room.retryInMs };
+    return {
+      queue: claim.queue,
+      remainder: remainderOf(claim, first, 0),
+      retryInMs: room.retryInMs,
+      mayNeedNote: mayNeedNote(claim),
+    };
   // If the workers may not take all suspects among these tasks, keep the suspects that they may take. Then lock again,
   // skipping all other suspects (R33).
   const taken = await suspects.keptOf(sql, first.tasks);
@@ -243,8 +219,7 @@ const choose = async (claim: GroupClaim, first: LockedReady): Promise<Decision> 
 
   // Deduct these tasks from the room now. Their leases are not inserted yet, so the queue's next group would otherwise
   // see their slots as free.
-  room.take(tasks, nowMs);
-  if (room.yields.all.length > 0) room.yields.noteTaken(claim.types?.digest ?? 0, tasks);
+  takeRoom(claim, tasks, nowMs, locked);
   // These tasks are now taken, so the commit need not wake waiting callers for them.
   transaction.ready.remove(queue.id, tasks);
   // With lookahead, a lease also reserves the next tasks of its thread (A2).
@@ -258,10 +233,23 @@ const choose = async (claim: GroupClaim, first: LockedReady): Promise<Decision> 
     queue,
     remainder: isOverridden ? 'ready' : remainderOf(claim, locked, tasks.length),
     retryInMs: locked.retryInMs ?? room.retryInMs,
+    mayNeedNote: tasks.length === 0 && locked.end !== 'empty' && mayNeedNote(claim),
     ...(tasks.length > 0 && {
       chosen: { queueNow: { queue, nowMs }, requests: group.requests, shares, reservations },
     }),
   };
+};
+
+const takeRoom = (
+  { queue, room, types, wanted }: GroupClaim,
+  tasks: readonly ReadyTask[],
+  nowMs: number,
+  { end }: LockedReady,
+): void => {
+  const digest = digestOf(types);
+  if (isLimited(queue)) room.turns.noteTaken(digest, tasks);
+  room.take(tasks, nowMs);
+  if (tasks.length < wanted && end !== 'unfinished') room.turns.withdrawUnused(digest);
 };
 
 /** Checks again which locked tasks their limit keys allow, after an override has changed during the claim (L10). */
@@ -269,6 +257,9 @@ const admitAgain = (claim: GroupClaim, tasks: readonly ReadyTask[]): Promise<rea
   claim.room.forgetOverrides();
   return admit(claim, tasks);
 };
+
+const mayNeedNote = ({ room: { turns }, types }: GroupClaim): boolean =>
+  turns.hasRival(digestOf(types)) && !turns.hasNote(digestOf(types));
 
 const remainderOf = (
   { room, suspects }: GroupClaim,

@@ -150,7 +150,7 @@ class LaneMerge {
   }
 
   private async find(reads: readonly RankedRead[]): Promise<ParkedEntry[]> {
-    const { transaction, queue, passedLanes } = this.selection;
+    const { transaction, queue } = this.selection;
     const { sql, cache, lanes } = transaction;
     const filter = filterOf(this.selection);
     if (filter === undefined) {
@@ -160,9 +160,7 @@ class LaneMerge {
       return await findParked(sql, queue.id, reads);
     }
     const search = { sql, laneScans: cache.laneScans, queueId: queue.id, filter };
-    const { found, passedKeys } = await findParkedOfTypes(search, reads);
-    for (const key of passedKeys) passedLanes?.add(key);
-    return found;
+    return await findParkedOfTypes(search, reads);
   }
 
   /** Whether a task just after this position would still be early enough to be chosen. */

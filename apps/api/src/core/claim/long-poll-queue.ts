@@ -68,6 +68,7 @@ export class LongPollQueue {
   private keptUntilMs = 0;
   private restsUntilMs = 0;
   private fruitlessSlots = 0;
+  private refusesSuspectsUntilMs = 0;
   private lockedSinceMs: number | null = null;
   private retryTimer: NodeJS.Timeout | undefined;
   private isClosing = false;
@@ -90,6 +91,16 @@ export class LongPollQueue {
   /** The number of callers for which a claim has found nothing. */
   get waitingCount(): number {
     return this.waiters.size - this.unserved.size;
+  }
+
+  /** Whether any caller stays after a claim has found nothing. */
+  get willWait(): boolean {
+    return [...this.waiters].some(({ isWaiting }) => isWaiting);
+  }
+
+  /** Whether a claim has lately found only suspects that these callers may not take (R33). */
+  get refusesSuspects(): boolean {
+    return performance.now() < this.refusesSuspectsUntilMs;
   }
 
   /** Whether the poller has to read the queue for these callers now. */
@@ -259,6 +270,7 @@ export class LongPollQueue {
     if (this.unserved.size > 0) this.state = 'ready';
     // The remaining suspects look like ready tasks to the poller, so without a delay every poll would start a claim.
     this.rest(rest.besideSuspectsMs);
+    this.refusesSuspectsUntilMs = performance.now() + rest.longestMs;
   }
 
   private rest(forMs: number): void {

@@ -4,11 +4,13 @@ import { Metrics } from '../../telemetry/metrics.js';
 import { Notifier } from '../transaction/notifier.js';
 import { TaskTransactions } from '../transaction/task-transactions.js';
 import { includesFor, type TypeFilter } from '../transaction/type-scans.js';
+import type { ClaimRequest } from './claim-request.js';
 import { DirectClaims } from './direct-claims.js';
 import { LongPollQueue } from './long-poll-queue.js';
 import { pollEveryMs, Poller } from './poller.js';
+import { TurnNotes } from './turn-notes.js';
 import type { Share, Waiter } from './waiter.js';
-import { WorkerCalls } from './worker-calls.js';
+import { type ClaimResult, WorkerCalls } from './worker-calls.js';
 
 const afterFailureMs = 500;
 
@@ -20,6 +22,7 @@ const afterFailureMs = 500;
 export class LongPollQueues implements OnApplicationShutdown {
   private readonly byKey = new Map<string, LongPollQueue>();
   private readonly poller: Poller;
+  private readonly turnNotes: TurnNotes;
   /** The timer for the next poll. Polling starts with the first caller, and stops when no long poll is left. */
   private timer: NodeJS.Timeout | undefined;
   private isClosed = false;
@@ -33,7 +36,8 @@ export class LongPollQueues implements OnApplicationShutdown {
     private readonly calls: WorkerCalls,
     metrics: Metrics,
   ) {
-    this.poller = new Poller(database, transactions.cache, notifier);
+    this.turnNotes = new TurnNotes(database, transactions);
+    this.poller = new Poller(database, transactions.cache, notifier, this.turnNotes);
     metrics.gauge('spool_dequeue_callers', () => [
       { labels: {}, value: this.queues().reduce((sum, { length }) => sum + length, 0) },
     ]);
@@ -67,7 +71,7 @@ export class LongPollQueues implements OnApplicationShutdown {
     const key = keyOf(queueName, request.types);
     let callers = this.byKey.get(key);
     if (callers === undefined) {
-      callers = new LongPollQueue((requests) => this.calls.dequeue(queueName, requests), request.types);
+      callers = new LongPollQueue((requests) => this.claim(queueName, key, requests), request.types);
       this.byKey.set(key, callers);
       if (this.isClosed) callers.close();
     }
@@ -91,6 +95,19 @@ export class LongPollQueues implements OnApplicationShutdown {
     clearTimeout(this.timer);
   }
 
+  private async claim(
+    queueName: string,
+    key: string,
+    requests: readonly ClaimRequest[],
+  ): Promise<ClaimResult> {
+    const result = await this.calls.dequeue(queueName, requests);
+    const callers = this.byKey.get(key);
+    // If this fails, the next poll looks again.
+    if (result.mayNeedNote === true && result.queue !== null && callers?.willWait === true)
+      this.poller.pollBlocked(callers, result.queue).catch(() => undefined);
+    return result;
+  }
+
   private queues(): LongPollQueue[] {
     return [...this.byKey.values()];
   }
@@ -100,6 +117,7 @@ export class LongPollQueues implements OnApplicationShutdown {
   }
 
   private async poll(): Promise<void> {
+    this.turnNotes.withdrawLeft();
     const polled: LongPollQueue[] = [];
     for (const [key, callers] of this.byKey)
       if (callers.needsPoll) polled.push(callers);

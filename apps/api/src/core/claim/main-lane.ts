@@ -39,8 +39,6 @@ export interface Selection extends QueueRoom {
   readonly taken?: readonly ReadyTask[];
   /** The limit keys whose tasks the claim skips without parking them. */
   readonly refusedKeys?: readonly string[];
-  /** Collects the keys of the lanes in which the claim may have skipped tasks of other types. `''` is the main lane. */
-  readonly passedLanes?: Set<string>;
 }
 
 /** The ready tasks that a search has locked, in queue order. */
@@ -112,7 +110,6 @@ class LockedPages {
       filter,
     });
     this.requireSmall(page.entries);
-    if (page.tasks.length < page.entries.length) this.selection.passedLanes?.add('');
     this.add(page.tasks.length > this.missing ? page.tasks.sort(comparePositions) : page.tasks);
     const [first] = page.entries;
     if (this.missing === 0 || (first !== undefined && sizeOf(first) > maxBytes)) return 'stopped';
@@ -206,7 +203,6 @@ const scanAndLock = async (locks: LockedPages, scan: TypeScan): Promise<End> => 
     if (typeof next === 'string') return next;
     if (locks.tasks.size > 0) after = next;
   }
-  locks.selection.passedLanes?.add('');
   let entries = Math.max(locks.missing, stepEntries.first);
   // Stop after `mostPassed` tasks only if the next claim can resume from here. It cannot if the cached `scan.position`
   // is stuck at a task that another transaction has locked. Stopping then would make every scan cover the same range.

@@ -65,14 +65,11 @@ export interface ParkedSearch {
  */
 export type RankedRead = LaneRead & Partial<ReadyPosition>;
 
-/**
- * Finds the first parked tasks in each lane that match the filter. `passedKeys` lists the lanes in which the search may
- * have skipped other tasks.
- */
+/** Finds the first parked tasks in each lane that match the filter. */
 export const findParkedOfTypes = async (
   search: ParkedSearch,
   reads: readonly RankedRead[],
-): Promise<{ readonly found: ParkedEntry[]; readonly passedKeys: string[] }> => {
+): Promise<ParkedEntry[]> => {
   const { sql, laneScans, queueId, filter } = search;
   const startedAtMs = performance.now();
   const known = laneScans.of(queueId, filter, startedAtMs);
@@ -94,5 +91,5 @@ export const findParkedOfTypes = async (
   // run out of order.
   if (scans.length > 0 && spentMs >= slowReadMs && (await hasMoreParked(sql, queueId, exactTasks)))
     laneScans.keep(search, scans, { nowMs, spentMs });
-  return { found, passedKeys: reads.filter(hasPassed).map(({ limitKey }) => limitKey) };
+  return found;
 };

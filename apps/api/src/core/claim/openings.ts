@@ -1,13 +1,20 @@
 /** Tells the poller, without a lock, what the limits of a queue would let a claim take. */
-import { wholeQueue } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy } from '../../shared/collections.js';
 import { ReadyReader } from '../../store/claim/ready-reader.js';
 import { isLimited } from '../../store/queues/queues.js';
 import type { LaneScans } from '../transaction/lane-scans.js';
-import type { TypeFilter } from '../transaction/type-scans.js';
+import { digestOf, type TypeFilter } from '../transaction/type-scans.js';
 import { findFirstLanes, findParkedOfTypes, openLanes } from './open-lanes.js';
-import { admit, type Asking, type QueueRoom, readRooms, unlimitedRoom } from './rooms.js';
+import {
+  admit,
+  type Asking,
+  loadNotedKeys,
+  type QueueRoom,
+  readRooms,
+  type StoredRoom,
+  unlimitedRoom,
+} from './rooms.js';
 
 /**
  * What a claim could do in a queue. Lanes and parked tasks are explained in `key-lanes.ts`.
@@ -18,23 +25,36 @@ import { admit, type Asking, type QueueRoom, readRooms, unlimitedRoom } from './
  */
 export type Opening = 'none' | 'claim' | 'main-lane' | 'main-lane-beside-lanes';
 
+export interface RoomOpening {
+  readonly opening: Opening;
+  readonly room: StoredRoom;
+}
+
 export const readOpenings = async <Callers extends Asking>(
   sql: Sql,
   laneScans: LaneScans,
   all: readonly Callers[],
-): Promise<Map<Callers, Opening>> => {
+): Promise<Map<Callers, RoomOpening>> => {
   const reader = new ReadyReader(sql);
   const byQueue = [...groupBy(all, ({ queue }) => queue.id).values()];
   const limited = byQueue.flatMap(([first]) =>
     first !== undefined && isLimited(first.queue) ? first.queue : [],
   );
-  const { rooms } = await readRooms(sql, limited, all);
-  const ofQueue = async (asking: readonly Callers[]): Promise<(readonly [Callers, Opening])[]> => {
+  const { rooms } = await readRooms(
+    sql,
+    limited,
+    limited.map(({ id }) => id),
+  );
+  const ofQueue = async (asking: readonly Callers[]): Promise<(readonly [Callers, RoomOpening])[]> => {
     const queue = asking[0]?.queue;
     if (queue === undefined) return [];
     const queueRoom = { reader, queue, room: rooms.get(queue.id) ?? unlimitedRoom(queue) };
     const openingFor = await readOpening({ sql, laneScans }, queueRoom);
-    return await Promise.all(asking.map(async (one) => [one, await openingFor(one.types)] as const));
+    return await Promise.all(
+      asking.map(
+        async (one) => [one, { opening: await openingFor(one.types), room: queueRoom.room }] as const,
+      ),
+    );
   };
   return new Map((await Promise.all(byQueue.map(ofQueue))).flat());
 };
@@ -49,20 +69,18 @@ const readOpening = async (
 ): Promise<(types: TypeFilter | undefined) => Promise<Opening>> => {
   const { queue, room } = queueRoom;
   if (room.ofQueue === 0) return () => Promise.resolve('none');
-  const lanes = await findFirstLanes(queueRoom, 1);
+  const [lanes] = await Promise.all([findFirstLanes(queueRoom, 1), loadNotedKeys(queueRoom)]);
   await admit(queueRoom, lanes);
   // If a key is blocked for a long time, ask for a claim. Only a claim stores the end of that wait on the key's lane,
   // which lets later polls skip the lane.
   const lacksWait = lanes.some(({ limitKey }) => room.longWaitUntilMsOf(limitKey) !== null);
-  // During a yield, wake the callers that want other task types at once. The regular scan for ready types (`TypePoll`)
-  // takes breaks, so it might not wake them before the yield ends.
-  const yielded = room.yields.current.find(({ limitKey }) => limitKey === wholeQueue);
   return async (types) => {
-    if (lacksWait || (yielded !== undefined && yielded.types !== types?.digest)) return 'claim';
+    // Callers with a note claim at once, because other types may be keeping the room for them (L9).
+    if (lacksWait || room.turns.hasUsable(digestOf(types))) return 'claim';
     for await (const open of openLanes(queueRoom, lanes, 1)) {
       if (types === undefined) return 'claim';
       const reads = open.map((lane) => ({ depth: 1, ...lane }));
-      const { found } = await findParkedOfTypes({ sql, laneScans, queueId: queue.id, filter: types }, reads);
+      const found = await findParkedOfTypes({ sql, laneScans, queueId: queue.id, filter: types }, reads);
       if (found.length > 0) return 'claim';
     }
     return lanes.length === 0 ? 'main-lane' : 'main-lane-beside-lanes';

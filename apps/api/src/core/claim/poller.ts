@@ -1,14 +1,16 @@
 import type { Database } from '../../database/database.js';
 import { pollQueues, pollTypes } from '../../store/claim/bookmarked-reads.js';
 import type { Bookmarks } from '../../store/claim/bookmarks.js';
-import { revisionOf } from '../../store/queues/queues.js';
+import { type QueueRecord, revisionOf } from '../../store/queues/queues.js';
 import type { QueueWait } from '../../store/claim/ready-index.js';
 import type { Notifier } from '../transaction/notifier.js';
 import type { RowCache } from '../transaction/row-cache.js';
+import { digestOf } from '../transaction/type-scans.js';
 import { type DueQueues, IdleQueues, noneIdle } from './idle-queues.js';
 import type { LongPollQueue } from './long-poll-queue.js';
-import { type Opening, readOpenings } from './openings.js';
+import { readOpenings, type RoomOpening } from './openings.js';
 import type { Asking } from './rooms.js';
+import type { BlockedCallers, TurnNotes } from './turn-notes.js';
 import { TypePoll } from './type-poll.js';
 
 export const pollEveryMs = 50;
@@ -34,6 +36,7 @@ export class Poller {
     private readonly database: Database,
     private readonly cache: Pick<RowCache, 'bookmarks' | 'laneScans'>,
     private readonly notifier: Notifier,
+    private readonly turnNotes: TurnNotes,
   ) {
     this.bookmarks = cache.bookmarks;
     this.idleQueues = new IdleQueues(database, cache.bookmarks);
@@ -70,7 +73,7 @@ export class Poller {
     const typed: LongPollQueue[] = [];
     for (const one of running) {
       const { callers, waitMs } = one;
-      const opening = openings.get(one) ?? 'main-lane';
+      const opening = openings.get(one)?.opening ?? 'main-lane';
       const isDue = opening !== 'none' && waitMs === 0;
       if (opening === 'claim' || (isDue && callers.types === undefined)) callers.noteReady();
       else if (opening !== 'main-lane') callers.notePolled('blocked', tookMs);
@@ -78,8 +81,16 @@ export class Poller {
       if (isDue && callers.types !== undefined) typed.push(callers);
       if (opening !== 'none' && waitMs > 0) nextMs = Math.min(nextMs, Math.ceil(waitMs));
     }
+    this.turnNotes.look(blockedOf(openings));
     await this.pollTypes(queueIdsOf(typed));
     return nextMs;
+  }
+
+  /** Looks at once whether callers that a claim has just found blocked need a note (L9). */
+  async pollBlocked(callers: LongPollQueue, queue: QueueRecord): Promise<void> {
+    this.turnNotes.look(
+      blockedOf(await this.readOpenings([{ callers, queue, types: callers.types, waitMs: 0 }])),
+    );
   }
 
   private async readWaits(
@@ -91,7 +102,7 @@ export class Poller {
   }
 
   /** Reads what the limits would let a claim take, in each queue that has limits or may have parked tasks (L6). */
-  private async readOpenings(running: readonly Running[]): Promise<Map<Running, Opening>> {
+  private async readOpenings(running: readonly Running[]): Promise<Map<Running, RoomOpening>> {
     const limited = running.filter(({ queue }) => queue.hasHadLimits);
     if (limited.length === 0) return new Map();
     return await this.database.read((sql) => readOpenings(sql, this.cache.laneScans, limited));
@@ -113,6 +124,16 @@ export class Poller {
     }
   }
 }
+
+/** The callers that a limit may be keeping from a ready task, while workers of other types get tasks. */
+const blockedOf = (openings: ReadonlyMap<Running, RoomOpening>): BlockedCallers[] =>
+  [...openings].flatMap(([{ callers, queue, types, waitMs }, { opening, room }]) => {
+    const mayHaveFullKey =
+      room.dependsOnKeys &&
+      (opening === 'main-lane-beside-lanes' || (opening === 'main-lane' && waitMs === 0));
+    const isBlocked = (opening === 'none' || mayHaveFullKey) && room.probe === null;
+    return isBlocked && room.turns.hasRival(digestOf(types)) ? { callers, queue, room } : [];
+  });
 
 const queueIdsOf = (all: readonly LongPollQueue[]): number[] => [
   ...new Set(all.flatMap(({ queue }) => queue?.id ?? [])),

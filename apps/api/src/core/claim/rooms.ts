@@ -5,7 +5,7 @@ import { countLeases, readBuckets, storeBuckets } from '../../store/claim/limit-
 import type { StoredOverride } from '../../store/queues/overrides.js';
 import { type QueueRecord, readQueuesNow } from '../../store/queues/queues.js';
 import type { ReadyReader } from '../../store/claim/ready-reader.js';
-import { readYields, storeYields } from '../../store/claim/yields.js';
+import { readTurns, storeTurns } from '../../store/claim/turns.js';
 import type { TypeFilter } from '../transaction/type-scans.js';
 
 export type StoredRoom = Room<StoredOverride>;
@@ -21,12 +21,12 @@ export const unlimitedRoom = ({ overridden }: QueueRecord): StoredRoom => new Ro
 
 /**
  * Reads each queue's current row and its room: how many tasks the limits and the breaker allow to start. A room stays
- * accurate only while the queue's limits are locked. Yields (L9) are read only if a caller filters by task type.
+ * accurate only while the queue's limits are locked. Turns (L9) are read only for `turnQueueIds`.
  */
 export const readRooms = async (
   sql: Sql,
   queues: readonly QueueRecord[],
-  callers: readonly Asking[] = [],
+  turnQueueIds: readonly number[] = [],
 ): Promise<{ readonly rooms: Map<number, StoredRoom>; readonly queues: Map<number, QueueRecord> }> => {
   if (queues.length === 0) return { rooms: new Map(), queues: new Map() };
   const ids = queues.map(({ id }) => id);
@@ -34,14 +34,13 @@ export const readRooms = async (
     queueId: id,
     limitKeys: limits.rate === undefined ? [] : [wholeQueue],
   }));
-  const typedIds = new Set(callers.flatMap(({ queue, types }) => (types === undefined ? [] : queue.id)));
-  const [leases, buckets, breakers, yields, { queues: current, nowMs }] = await Promise.all([
+  const [leases, buckets, breakers, turns, { queues: current, nowMs }] = await Promise.all([
     countLeases(sql, ids),
     readBuckets(sql, bucketKeys),
     readBreakers(sql, queues),
-    readYields(
+    readTurns(
       sql,
-      ids.filter((id) => typedIds.has(id)),
+      ids.filter((id) => turnQueueIds.includes(id)),
     ),
     readQueuesNow(sql, ids),
   ]);
@@ -53,7 +52,7 @@ export const readRooms = async (
         inProgress: leases.get(id) ?? new Map(),
         buckets: buckets[index] ?? new Map(),
         breaker: breakers.get(id) ?? null,
-        yields: yields.get(id),
+        turns: turns.get(id),
         nowMs,
       },
       overridden,
@@ -62,10 +61,14 @@ export const readRooms = async (
   return { rooms: new Map(rooms), queues: current };
 };
 
-export const readRoom = async (sql: Sql, queue: QueueRecord): Promise<StoredRoom> =>
-  (await readRooms(sql, [queue])).rooms.get(queue.id) ?? unlimitedRoom(queue);
+export const readRoom = async (
+  sql: Sql,
+  queue: QueueRecord,
+  turnQueueIds: readonly number[] = [],
+): Promise<StoredRoom> =>
+  (await readRooms(sql, [queue], turnQueueIds)).rooms.get(queue.id) ?? unlimitedRoom(queue);
 
-/** Stores the rate tokens, probes and yields of a claim. Slots need no write, as they are counted from the leases. */
+/** Stores the rate tokens, probes and turns of a claim. Slots need no write, as they are counted from the leases. */
 export const storeRooms = (sql: Sql, rooms: ReadonlyMap<number, Room>): void => {
   const all = [...rooms];
   storeBreakers(
@@ -80,7 +83,7 @@ export const storeRooms = (sql: Sql, rooms: ReadonlyMap<number, Room>): void => 
       Array.from(changedBuckets, ([limitKey, bucket]) => ({ queueId, limitKey, ...bucket })),
     ),
   );
-  for (const [queueId, { yields }] of all) if (yields.hasChanged) storeYields(sql, queueId, yields.all);
+  for (const [queueId, { turns }] of all) if (turns.hasChanged) storeTurns(sql, queueId, turns.stored);
 };
 
 /** A queue with its room. The reader loads the token buckets and overrides of keys as the room needs them. */
@@ -107,4 +110,12 @@ export const admit = async <Task extends Keyed>(
   for (const key of ofOverrides) room.addOverride(key, null);
   for (const stored of overrides) room.addOverride(stored.limitKey, { stored, atMs: stored.nowMs });
   return room.admit(tasks);
+};
+
+/** Loads what the room needs in order to tell which notes of waiting callers could be served (L9). */
+export const loadNotedKeys = async (queueRoom: QueueRoom): Promise<void> => {
+  await admit(
+    queueRoom,
+    queueRoom.room.turns.notes.filter(({ limitKey }) => limitKey !== wholeQueue),
+  );
 };

@@ -1,4 +1,5 @@
 import { Bookmarks } from '../../store/claim/bookmarks.js';
+import type { ReadyKind } from '../../store/claim/turns.js';
 import type { OverrideNow } from '../../store/queues/overrides.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { Feature } from '../../store/schema-floor.js';
@@ -37,6 +38,8 @@ export class RowCache {
   readonly laneScans = new LaneScans();
   /** The queues whose front has more blocked tasks (their limit keys are full) than a claim can scan past. */
   readonly longBacklogs = new Marks();
+  /** The queues in which this replica has written a note for callers without types (L9). */
+  readonly notedWithoutTypes = new Marks();
   readonly bookmarks = new Bookmarks();
   /** The features that this replica has recorded as in use in `schema_floor`. Replicas that lack them stop serving. */
   readonly features = new Set<Feature>();
@@ -53,6 +56,14 @@ export class RowCache {
     const maps: Map<unknown, Noted>[] = [this.queuesById, this.queuesByName, this.locations, this.pausedKeys];
     for (const map of maps)
       for (const [key, { notedAtMs }] of map) if (nowMs - notedAtMs > keptMs) map.delete(key);
+  }
+
+  /** Makes the cached scans of a queue find these ready tasks, which they may have missed. */
+  noteFound(queueId: number, tasks: readonly ReadyKind[]): void {
+    for (const { type, limitKey, rank } of tasks) {
+      this.typeScans.notice(queueId, new Map([[type, rank]]));
+      if (limitKey !== null) this.laneScans.noteParked(queueId, limitKey, type);
+    }
   }
 
   noteQueue(queue: QueueRecord): void {

@@ -8,7 +8,7 @@ import { ChangedLanes } from '../../store/claim/changed-lanes.js';
 import { addToOperationCounts, OperationCounts } from '../../store/operations/operation-tasks.js';
 import { QueueStats } from '../../store/monitoring/queue-stats.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
-import { ReadyNotices } from '../../store/claim/ready-notices.js';
+import { everyType, ReadyNotices } from '../../store/claim/ready-notices.js';
 import { dropQuotes } from '../../store/monitoring/recent-attempts.js';
 import { type Feature, requireReplicasWith } from '../../store/schema-floor.js';
 import type { WorkerCounts } from '../../store/leases/worker-attempts.js';
@@ -39,6 +39,8 @@ export class TaskTransaction {
   readonly ready = new ReadyNotices();
   /** The limited queues in which the transaction has ended a lease. */
   readonly freedQueueIds = new Set<number>();
+  /** The queues in which a claim has begun to keep room for waiting callers of other task types (L9). */
+  readonly offeredQueueIds = new Set<number>();
   /** The queues in which the transaction will claim after it has settled tasks. */
   readonly claimedQueues: QueueRecord[] = [];
   readonly lanes = new ChangedLanes();
@@ -151,6 +153,7 @@ export class TaskTransactions {
     this.noteForBookmarks(transaction);
     const { ready } = transaction;
     for (const queueId of ready.queueIds) this.notifier.notifyReady(queueId, ready.typesIn(queueId));
+    for (const queueId of transaction.offeredQueueIds) this.notifier.notifyReady(queueId, everyType);
     for (const queueId of transaction.freedQueueIds) this.notifier.notifySlotFreed(queueId);
     if (transaction.joins.byJoin.size > 0) this.joinListener?.(transaction.joins.byJoin.keys());
     for (const feature of transaction.newFeatures) this.cache.features.add(feature);

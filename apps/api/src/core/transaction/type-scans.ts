@@ -1,7 +1,7 @@
 /** Filters for dequeuing by task type, and a cache of how far this replica has scanned past tasks of other types. */
 import { createHash } from 'node:crypto';
 import { crc32 } from 'node:zlib';
-import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
+import { comparePositions, everyTypeDigest, type ReadyPosition } from '@spool/thread-engine';
 import { firstPosition, type ReadyFilter } from '../../store/claim/ready-index.js';
 import type { ReadyTypes } from '../../store/claim/ready-notices.js';
 
@@ -23,11 +23,6 @@ export class TypeFilter implements ScanFilter {
     this.key = texts.sort((left, right) => (left < right ? -1 : 1)).join();
   }
 
-  /** A short id of these types, which is stored with a yield (L9). */
-  get digest(): number {
-    return crc32(this.key);
-  }
-
   get list(): readonly (string | null)[] {
     return [...this.types];
   }
@@ -36,6 +31,10 @@ export class TypeFilter implements ScanFilter {
     return this.types.has(type);
   }
 }
+
+/** A short id of the types that callers take, which is stored with their notes and turns (L9). */
+export const digestOf = (types: TypeFilter | undefined): number =>
+  types === undefined ? everyTypeDigest : crc32(types.key);
 
 /** Builds a filter that accepts the given types (by default all types), but skips suspects (R33). */
 export const withoutSuspects = (types: TypeFilter | undefined): ScanFilter => ({

@@ -58,6 +58,7 @@ import { IndexFinishedTasks1764794000000 } from './1764794000000-index-finished-
 import { CreatePrimaryServer1764795000000 } from './1764795000000-create-primary-server.js';
 import { KeepIdempotencyKeys1764796000000 } from './1764796000000-keep-idempotency-keys.js';
 import { CreateOverrides1764797000000 } from './1764797000000-create-overrides.js';
+import { KeepTurns1764798000000 } from './1764798000000-keep-turns.js';
 
 /** A migration's class. `name` ends with the migration's timestamp, and the database records that name. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -123,4 +124,5 @@ export const migrations: readonly Migration[] = [
   CreatePrimaryServer1764795000000,
   KeepIdempotencyKeys1764796000000,
   CreateOverrides1764797000000,
+  KeepTurns1764798000000,
 ];

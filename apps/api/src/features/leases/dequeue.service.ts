@@ -1,9 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import type { DequeueRequest } from '@spool/contracts';
-import { yieldMs } from '@spool/thread-engine';
 import { undoClaim } from '../../core/claim/undo-claim.js';
 import type { ClaimedTask } from '../../core/claim/lease-tasks.js';
-import { type ClaimRequest, isExchanging } from '../../core/claim/claim-request.js';
+import { type ClaimRequest, isExchanging, longestYieldMs } from '../../core/claim/claim-request.js';
 import { Waiter } from '../../core/claim/waiter.js';
 import { LongPollQueues } from '../../core/claim/long-poll-queues.js';
 import { TypeFilter } from '../../core/transaction/type-scans.js';
@@ -53,7 +52,7 @@ export class DequeueService {
     const wanted = claimRequestOf(request, claimant);
     // Yielding means leaving the last free slot of a limit to other task types for a moment (L9). A caller with a short
     // `waitMs` never yields, because it could time out empty-handed even though tasks could start.
-    const mayYield = wanted.types !== undefined && request.waitMs > yieldMs.longest;
+    const mayYield = wanted.types !== undefined && request.waitMs > longestYieldMs;
     const waiter = new Waiter(mayYield ? { mayYield, ...wanted } : wanted, request.waitMs, disconnected);
     const tasks = await this.longPolls.waitIn(queueName, waiter);
     if (tasks === null) throw queueNotFound(queueName);

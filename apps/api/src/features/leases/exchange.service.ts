@@ -1,9 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import type { CompleteResult, ExchangeRequest, FailResult, ItemRefusal } from '@spool/contracts';
-import { yieldMs } from '@spool/thread-engine';
 import type { ReportResults } from '../../core/change/report.js';
-import { isExchanging } from '../../core/claim/claim-request.js';
+import { isExchanging, longestYieldMs } from '../../core/claim/claim-request.js';
 import { undoClaim } from '../../core/claim/undo-claim.js';
 import { WorkerCalls } from '../../core/claim/worker-calls.js';
 import type { ClaimedTask } from '../../core/claim/lease-tasks.js';
@@ -63,7 +62,7 @@ export class ExchangeService {
     // conclude that the queue is empty, so retry the claim for them.
     const isPutOff = claim?.remainder === 'yielded' || claim?.remainder === 'locked';
     if (!isPutOff || isExchanging(wanted) || named.length > 0) return { ...exchanged, tasks };
-    await pause(Math.min(claim.retryInMs ?? 0, yieldMs.longest));
+    await pause(Math.min(claim.retryInMs ?? 0, longestYieldMs));
     return {
       ...exchanged,
       tasks: await this.dequeues.dequeue(queueName, { ...request.dequeue, waitMs: 0 }, claimant),

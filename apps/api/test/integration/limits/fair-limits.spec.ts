@@ -1,21 +1,13 @@
-// @slow It waits for yields and for locks, and parks thousands of tasks.
+// @slow It waits for locks, and parks thousands of tasks.
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { byHand, countRows, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
-import {
-  hourMs,
-  idsOf,
-  leasesOf,
-  repeat,
-  setUpReplicas,
-  untilWaiting,
-} from '@spool/test-bed/support/task-calls.js';
+import { hourMs, idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 import { WorkerCalls } from '../../../src/core/claim/worker-calls.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
-import { TypeFilter } from '../../../src/core/transaction/type-scans.js';
 
-const { spool, sibling, here, elsewhere } = setUpReplicas();
+const { spool, here, elsewhere } = setUpReplicas();
 
 afterEach(() => expectConsistent(spool));
 
@@ -23,86 +15,6 @@ const makeQueue = (limits, more = {}) => here.makeQueue({ keepaliveTimeoutMs: ho
 const ofQueue = 'queue_id = (SELECT id FROM queues WHERE name = ?)';
 const perHour = { tasks: 1, perMs: hourMs };
 const bulk = { type: 'bulk', priority: 9, limitKey: 'a' };
-const urgent = { type: 'urgent', priority: 0, limitKey: 'a' };
-
-/** Completes a task of the type `bulk`, and asks for the next one in the same call. */
-const exchangeBulk = async (queue, task, calls = here) =>
-  (await calls.exchange(queue, { complete: leasesOf([task]), dequeue: { workerId: 'w', types: ['bulk'] } }))
-    .tasks;
-
-describe('L9: workers of one type', () => {
-  it.each([
-    [{ maxInProgress: 1 }, 0],
-    [{ maxInProgress: 1 }, 300],
-    [{ perKey: { maxInProgress: 1 } }, 0],
-    [{ maxInProgress: 1, perKey: { maxInProgress: 1 } }, 0],
-  ])(
-    'leave a slot of %j to a worker at another replica, behind %i tasks without a worker',
-    async (limits, orphans) => {
-      const queue = await makeQueue(limits);
-      await here.enqueueBatch(queue, [
-        ...repeat(200, bulk),
-        ...repeat(orphans, { type: 'orphan', priority: 0 }),
-      ]);
-      let [held] = await here.dequeue(queue, { types: ['bulk'] });
-      const { id } = await here.enqueue(queue, urgent);
-      const waiting = elsewhere.takeOne(queue, { waitMs: 30_000, types: ['urgent'] });
-      await untilWaiting(sibling, queue, 1, ['urgent']);
-      await until('the slot goes to the other worker', async () => {
-        [held] = await exchangeBulk(queue, held);
-        return held === undefined;
-      });
-      expect((await waiting).id).toBe(id);
-    },
-  );
-
-  it('leave a slot to a task behind the backlog of a paused key', async () => {
-    const queue = await makeQueue({ maxInProgress: 1 });
-    await here.enqueueBatch(queue, repeat(200, bulk));
-    let [held] = await here.dequeue(queue, { types: ['bulk'] });
-    await here.call('POST', `/v1/queues/${queue}/overrides/pause`, { limitKey: 'paused' });
-    const tasks = await here.enqueueBatch(queue, [...repeat(300, { ...urgent, limitKey: 'paused' }), urgent]);
-    const waiting = elsewhere.takeOne(queue, { waitMs: 30_000, types: ['urgent'] });
-    await untilWaiting(sibling, queue, 1, ['urgent']);
-    while (held !== undefined) [held] = await exchangeBulk(queue, held);
-    expect([(await waiting).id, (await here.queue(queue)).counts.ready > 300]).toEqual([tasks[300].id, true]);
-  });
-
-  it('leave a token to a worker of another type', async () => {
-    const queue = await makeQueue({ rate: perHour });
-    const [, { id }] = await here.enqueueBatch(queue, [bulk, urgent]);
-    const yields = countStatements(spool.database, /yields = VALUES/);
-    const asking = { max: 1, workerId: 'w', keepaliveTimeoutMs: null, mayYield: true };
-    const claim = await spool.application.app
-      .get(WorkerCalls)
-      .dequeue(queue, [{ ...asking, types: new TypeFilter(['bulk']) }]);
-    expect([claim.shares, claim.remainder, yields()]).toEqual([[[]], 'yielded', 1]);
-    expect((await elsewhere.takeOne(queue, { types: ['urgent'] })).id).toBe(id);
-  });
-
-  it('get their next task from an exchange and from a long poll if nobody takes the earlier task', async () => {
-    const queue = await makeQueue({ maxInProgress: 1 });
-    await here.enqueueBatch(queue, [...repeat(21, bulk), urgent]);
-    const yields = countStatements(spool.database, /yields = VALUES/);
-    let held = await here.takeOne(queue, { types: ['bulk'], waitMs: 30_000 });
-    for (let count = 0; count < 20; count += 1) [held] = await exchangeBulk(queue, held);
-    expect(held.type).toBe('bulk');
-    expect(yields()).toBeGreaterThan(0);
-    expect(yields()).toBeLessThan(20);
-  });
-
-  it.each([
-    ['without a wait', { maxInProgress: 1 }, urgent, 0],
-    ['while the limit has room for both', { maxInProgress: 2 }, urgent, 30_000],
-    ['to a later task', { maxInProgress: 1 }, { ...urgent, priority: 9 }, 30_000],
-    ['to a task of another key', { perKey: { maxInProgress: 1 } }, { ...urgent, limitKey: 'b' }, 30_000],
-  ])('do not yield %s', async (_, limits, other, waitMs) => {
-    const queue = await makeQueue(limits);
-    await here.enqueueBatch(queue, [bulk, other]);
-    const yields = countStatements(spool.database, /yields = VALUES/);
-    expect([(await here.takeOne(queue, { types: ['bulk'], waitMs })).type, yields()]).toEqual(['bulk', 0]);
-  });
-});
 
 describe('While another connection locks the limits of twelve queues', () => {
   it.each([
