@@ -160,7 +160,8 @@ export class Installation {
   /** Starts a replica at a new address. */
   async startReplica(index: number): Promise<void> {
     const place = this.placeAt(index);
-    const { program, environment, environmentOf } = this.options;
+    const { environment, environmentOf } = this.options;
+    const program = this.options.program ?? (index === 0 ? process.env['SPOOL_PROVE_BESIDE'] : undefined);
     place.replica = await startReplica({
       nodeOptions: ['--enable-source-maps'],
       databaseUrl: place.proxy?.url ?? this.databaseUrl,

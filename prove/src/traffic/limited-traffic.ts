@@ -17,7 +17,9 @@ const queues = { slots, rates };
 type QueueName = keyof typeof queues;
 const queueNames = ['slots', 'rates'] as const;
 const limitKeys = ['a', 'a', 'b', 'c', 'd', undefined];
-const workersPerQueue = 4;
+const types = ['report', 'mail', 'invoice'];
+/** Each type has a worker, so that they take turns (L9). One more worker takes every type. */
+const workersPerQueue = types.length + 1;
 const backlog = 40;
 const sampleEveryMs = 5;
 
@@ -78,7 +80,7 @@ export class LimitedTraffic {
     const workers = queueNames.flatMap((queue) =>
       Array.from({ length: workersPerQueue }, async (_, index) => {
         const client = this.clientNamed(`${queue}-${index}`);
-        while (condition()) await this.enqueue(client, queue, await this.work(client, queue));
+        while (condition()) await this.enqueue(client, queue, await this.work(client, queue, types[index]));
       }),
     );
     await Promise.all([...workers, this.sampleWhile(condition)]);
@@ -115,6 +117,7 @@ export class LimitedTraffic {
       return {
         marker,
         threadId,
+        type: this.random.pick(types),
         priority: this.random.between(4, 6),
         ...(limitKey === undefined ? {} : { limitKey }),
       };
@@ -123,11 +126,12 @@ export class LimitedTraffic {
   }
 
   /** Takes tasks and completes most; the others fail or lapse. Returns how many it completed. */
-  private async work(client: RecordingClient, queue: QueueName): Promise<number> {
+  private async work(client: RecordingClient, queue: QueueName, type?: string): Promise<number> {
     const { response } = await client.dequeue(queue, {
       max: this.random.between(1, 5),
-      waitMs: 200,
-      workerId: queue,
+      waitMs: 400,
+      workerId: `${queue}-${type ?? 'any'}`,
+      ...(type === undefined ? {} : { types: [type] }),
     });
     await pause(this.random.between(5, 40));
     const items = (response?.claimed ?? [])

@@ -1,0 +1,186 @@
+import { describe, expect, it } from '@jest/globals';
+import { rankOf } from './ordering.js';
+import { Room } from './room.js';
+import { everyTypeDigest, maxNotes, noteMs } from './turns.js';
+
+const nowMs = 1_000_000;
+const [report, mail, invoice] = [1, 2, 3];
+const oneSlot = { maxInProgress: 1 };
+
+const roomOf = (limits, stored = {}, running = {}) =>
+  new Room(limits, {
+    inProgress: new Map(Object.entries(running)),
+    buckets: new Map(),
+    breaker: null,
+    turns: { takers: [], notes: [], turns: [], ...stored },
+    nowMs,
+  });
+const entry = (types, more = {}) => ({ types, limitKey: '', priority: 5, untilMs: nowMs + 30_000, ...more });
+const task = (priority = 5, limitKey = null) => ({ id: '1', limitKey, rank: rankOf(priority, 0) });
+
+describe('L9: a claim that would take the last slot', () => {
+  const inTurn = (more = {}) => [entry(report, { untilMs: nowMs + 1, ...more })];
+
+  it.each([
+    ['yields to an equally urgent note', [entry(mail)], [], true],
+    ['keeps the slot in its turn', [entry(mail)], inTurn(), false],
+    ['yields after its turn', [entry(mail)], inTurn({ untilMs: nowMs }), true],
+    ['yields in a turn for another priority', [entry(mail)], inTurn({ priority: 0 }), true],
+    ['yields in the turn of another type', [entry(mail)], inTurn({ types: invoice }), true],
+    ['yields in its turn to a more urgent note', [entry(mail, { priority: 4 })], inTurn(), true],
+    ['does not yield to a less urgent note', [entry(mail, { priority: 6 })], [], false],
+    ['does not yield to a note behind its own', [entry(report), entry(mail)], [], false],
+    ['yields to a more urgent note behind its own', [entry(report), entry(mail, { priority: 4 })], [], true],
+    ['does not yield to a note that has ended', [entry(mail, { untilMs: nowMs })], [], false],
+    [
+      'ignores a note from before the clock stepped back',
+      [entry(mail, { untilMs: nowMs + noteMs + 1 })],
+      [],
+      false,
+    ],
+  ])('%s', (_, notes, turns, yields) => {
+    const room = roomOf(oneSlot, { notes, turns });
+    expect([room.turns.yieldTo(report, [task()]), room.ofQueue]).toEqual([yields, yields ? 0 : 1]);
+    expect([room.turns.hasOffered, room.retryInMs]).toEqual([yields, yields ? 1_000 : undefined]);
+  });
+
+  it('keeps one slot for all notes, and none while another slot is free', () => {
+    const room = roomOf({ maxInProgress: 2 }, { notes: [entry(mail), entry(invoice)] });
+    expect(room.turns.yieldTo(report, [task()])).toBe(false);
+    expect([room.turns.yieldTo(report, [task(), task()]), room.ofQueue]).toEqual([true, 1]);
+    expect(room.turns.yieldTo(report, [task()])).toBe(false);
+  });
+
+  it('keeps the token that it leaves from its reserved tasks too', () => {
+    const room = roomOf({ rate: { tasks: 1, perMs: 60_000, burst: 2 } }, { notes: [entry(mail)] });
+    room.turns.yieldTo(report, [task(), task()]);
+    room.take([task()], nowMs);
+    expect(room.takeReserved([task()], nowMs)).toEqual([]);
+  });
+
+  it('yields only the slot of the key of a note, and nothing if that key is full', () => {
+    const notes = [entry(mail, { limitKey: 'a' })];
+    expect(roomOf({ perKey: oneSlot }, { notes }).turns.yieldTo(report, [task(5, 'b')])).toBe(false);
+    expect(roomOf({ perKey: oneSlot }, { notes }).turns.yieldTo(report, [task(5, 'a')])).toBe(true);
+    const { turns } = roomOf({ maxInProgress: 2, perKey: oneSlot }, { notes }, { '': 1, a: 1 });
+    expect([turns.yieldTo(report, [task(5, 'b')]), turns.hasUsable(mail)]).toEqual([false, false]);
+  });
+});
+
+describe('L9: callers that get a task', () => {
+  it.each([
+    [[], 400],
+    [[entry(report)], 350],
+    [[entry(report), entry(invoice)], 233],
+  ])('lose their note, and get a turn that depends on the line %j', (others, turnMs) => {
+    const { turns } = roomOf(oneSlot, { notes: [entry(mail), ...others] });
+    turns.noteTaken(mail, [task()]);
+    expect(turns.stored).toMatchObject({ notes: others, turns: [entry(mail, { untilMs: nowMs + turnMs })] });
+  });
+
+  it('go to the back of the line in their turn, with the priority of what they got', () => {
+    const stored = {
+      notes: [entry(mail, { priority: 0 }), entry(report)],
+      turns: [entry(mail, { untilMs: nowMs + 1 })],
+    };
+    const { turns } = roomOf(oneSlot, stored);
+    turns.noteTaken(mail, [task()]);
+    expect(turns.stored).toMatchObject({ notes: [entry(report), entry(mail)], turns: stored.turns });
+  });
+
+  it("go to the back with the notes of all their keys if they have filled the queue's limit", () => {
+    const notes = [
+      entry(mail, { limitKey: 'a' }),
+      entry(mail, { limitKey: 'b' }),
+      entry(report, { limitKey: 'b' }),
+    ];
+    const after = (limits) => {
+      const { turns } = roomOf({ perKey: oneSlot, ...limits }, { notes });
+      turns.noteTaken(mail, [task(5, 'a')]);
+      return turns.notes;
+    };
+    expect([after(oneSlot), after({})]).toEqual([
+      [notes[2], notes[1]],
+      [notes[1], notes[2]],
+    ]);
+  });
+
+  it.each([
+    ['become a rival', mail, [], [mail]],
+    ['become no rival without types', everyTypeDigest, [], null],
+    ['write nothing again within a minute', mail, [[mail, 59_999]], null],
+    [
+      'write nothing beside two other types',
+      mail,
+      [
+        [report, 0],
+        [invoice, 0],
+      ],
+      null,
+    ],
+    [
+      'keep an earlier rival',
+      mail,
+      [
+        [report, 599_999],
+        [mail, 60_000],
+      ],
+      [report, mail],
+    ],
+    ['forget a rival after ten minutes', mail, [[report, 600_000]], [mail]],
+  ])('%s', (_, types, before, after) => {
+    const { turns } = roomOf(oneSlot, {
+      takers: before.map(([one, ageMs]) => ({ types: one, atMs: nowMs - ageMs })),
+    });
+    turns.noteTaken(types, [task()]);
+    expect(turns.hasChanged ? turns.stored.takers.map((taker) => taker.types) : null).toEqual(after);
+  });
+});
+
+describe('L9: waiting callers', () => {
+  const wanted = (limitKey, priority = 5) => ({ limitKey, priority });
+  const renewed = (more = {}) => entry(mail, { untilMs: nowMs + noteMs, ...more });
+  const notesAfter = (notes, tasks, limits = {}) => {
+    const { turns } = roomOf({ ...oneSlot, ...limits }, { notes }, { '': 1 });
+    turns.note(mail, tasks);
+    return turns.hasChanged ? turns.stored.notes : null;
+  };
+
+  it('get one note for all keys if only the queue has a limit, and none while it has room', () => {
+    expect(notesAfter([], [wanted('a'), wanted('b')])).toEqual([renewed()]);
+    expect(notesAfter([], [wanted('a')], { maxInProgress: 2 })).toBeNull();
+  });
+
+  it('renew a note only if it is about to end, or for a more urgent task', () => {
+    expect(notesAfter([entry(mail)], [wanted(null)])).toBeNull();
+    expect(notesAfter([entry(mail)], [wanted(null, 0)])).toEqual([renewed({ priority: 0 })]);
+    expect(notesAfter([entry(mail, { untilMs: nowMs + 1_000 })], [wanted(null)])).toEqual([renewed()]);
+  });
+
+  it('keep their place if they come back within two seconds', () => {
+    const after = (awayMs) =>
+      notesAfter([entry(mail, { untilMs: nowMs - awayMs }), entry(report)], [wanted(null)]);
+    expect([after(1_999), after(2_000)]).toEqual([
+      [renewed(), entry(report)],
+      [entry(report), renewed()],
+    ]);
+  });
+
+  it('get a limited number of notes, but always one for a more urgent task', () => {
+    const tasks = Array.from({ length: 30 }, (_, key) => wanted(String(key)));
+    expect(notesAfter([], tasks, { perKey: oneSlot })).toHaveLength(maxNotes.ofTypes);
+    expect(notesAfter([], [...tasks, wanted('x', 0)], { perKey: oneSlot })).toHaveLength(
+      maxNotes.ofTypes + 1,
+    );
+    const crowd = Array.from({ length: maxNotes.ofQueue }, (_, index) => entry(index + 10));
+    expect(notesAfter(crowd, [wanted(null)])).toBeNull();
+  });
+
+  it('withdraw a note whose room they have not used, unless they have yielded', () => {
+    const notes = [entry(report), entry(mail)];
+    const [idle, yielding] = [roomOf(oneSlot, { notes }).turns, roomOf(oneSlot, { notes }).turns];
+    yielding.yieldTo(mail, [task()]);
+    for (const turns of [idle, yielding]) turns.withdrawUnused(mail);
+    expect([idle.hasNote(mail), idle.hasNote(report), yielding.hasNote(mail)]).toEqual([false, true, true]);
+  });
+});
