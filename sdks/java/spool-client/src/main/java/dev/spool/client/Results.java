@@ -1,6 +1,7 @@
 package dev.spool.client;
 
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +22,11 @@ final class Results {
   /** Reads a stream, and waits for the futures in a collection. */
   Finished finish(Task<?> task, @Nullable Object result) throws Exception {
     Object value;
+    var items = new ArrayList<@Nullable Object>();
     try {
-      value = Sequences.read(result);
+      value = Sequences.read(result, items);
     } catch (Exception e) {
-      if (task.isCancelled() || !Sequences.hasClosedSource(e)) {
+      if (task.isCancelled() || !ClosedSources.explain(e, items.isEmpty())) {
         throw e;
       }
       drop(task, e, false);

@@ -4,7 +4,6 @@ import java.lang.reflect.UndeclaredThrowableException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Function;
@@ -39,47 +38,26 @@ final class Sequences {
     return result;
   }
 
-  /** Returns a list in the place of a sequence, and any other result as it is. */
-  static @Nullable Object read(@Nullable Object result) {
+  /**
+   * Returns a list in the place of a sequence, and any other result as it is. That list is {@code
+   * read}, from which the caller can learn how far a sequence has got if it throws.
+   */
+  static @Nullable Object read(@Nullable Object result, List<@Nullable Object> read) {
     BufferedItems listed = ListedSequence.itemsOf(result);
     if (listed != null) {
-      return listed.toList();
-    }
-    if (result instanceof BaseStream<?, ?> stream) {
+      listed.iterator().forEachRemaining(read::add);
+    } else if (result instanceof BaseStream<?, ?> stream) {
       try (stream) {
-        return streamOf(stream.iterator()).toList();
+        stream.iterator().forEachRemaining(read::add);
       }
+    } else if (result instanceof Iterator<?> items && isPlain(items)) {
+      items.forEachRemaining(read::add);
+    } else if (result instanceof Iterable<?> items && result.getClass().isSynthetic()) {
+      items.iterator().forEachRemaining(read::add);
+    } else {
+      return result;
     }
-    if (result instanceof Iterator<?> items && isPlain(items)) {
-      return streamOf(items).toList();
-    }
-    return result instanceof Iterable<?> items && result.getClass().isSynthetic()
-        ? streamOf(items.iterator()).toList()
-        : result;
-  }
-
-  /**
-   * Whether a sequence has failed because its file, cursor or session was closed when the handler
-   * returned. Any other exception comes from work that the sequence does, and needs a retry.
-   */
-  static boolean hasClosedSource(Exception failure) {
-    List<Throwable> chain = ErrorText.chainOf(failure);
-    if (chain.stream()
-        .anyMatch(e -> e.getClass().getName().endsWith("LazyInitializationException"))) {
-      return true;
-    }
-    return chain.stream().noneMatch(Sequences::isFromStage)
-        && chain.stream().anyMatch(e -> e.toString().toLowerCase(Locale.ROOT).contains("closed"));
-  }
-
-  /** A stream calls the function of a stage, such as {@code map}, from a method {@code accept}. */
-  private static boolean isFromStage(Throwable failure) {
-    return Stream.of(failure.getStackTrace())
-        .takeWhile(frame -> !frame.getClassName().equals(Sequences.class.getName()))
-        .anyMatch(
-            frame ->
-                frame.getClassName().startsWith("java.util.stream.")
-                    && frame.getMethodName().equals("accept"));
+    return read;
   }
 
   /** An iterator of an application's named class can be a data object, so the codec decides. */
@@ -107,7 +85,7 @@ final class Sequences {
     } catch (Exception e) {
       failure = failure == null ? e : failure;
     }
-    if (failure != null && !hasClosedSource(failure)) {
+    if (failure != null && !ClosedSources.explain(failure, head.isEmpty())) {
       throw failure;
     }
     return failure == null

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends one request, and turns every failure into a {@link SpoolException}. */
@@ -122,7 +123,10 @@ final class Transport {
 
   /** With an Authenticator, the JDK turns a 401 into an exception if it cannot answer it. */
   private static boolean isAboutAuthentication(IOException failure) {
-    return String.valueOf(failure.getMessage()).matches("(?is).*(authenticat|credentials).*");
+    return ErrorText.chainOf(failure).stream()
+        .flatMap(cause -> Stream.of(cause.getStackTrace()))
+        .anyMatch(
+            frame -> frame.getClassName().equals("jdk.internal.net.http.AuthenticationFilter"));
   }
 
   private String keyHint() {
