@@ -85,6 +85,20 @@ final class DeferredWork {
     return work;
   }
 
+  /** The return type of a handler's class, if it declares work that the worker does not start. */
+  static Optional<Class<?>> lazyTypeOf(Handler<?> handler) {
+    try {
+      // Of a method and its bridge, reflection picks the one with the more specific return type.
+      Class<?> type = handler.getClass().getMethod("handle", Task.class).getReturnType();
+      boolean isAwaited =
+          CompletionStage.class.isAssignableFrom(type) || Future.class.isAssignableFrom(type);
+      return IS_LAZY.get(type) && !isAwaited ? Optional.of(type) : Optional.empty();
+    } catch (NoSuchMethodException | LinkageError e) {
+      // A native image hides methods, and another method can name a class that is absent.
+      return Optional.empty();
+    }
+  }
+
   /** The class of a value that may be unstarted work. It can also be what finished work returns. */
   Optional<Class<?>> lazyType() {
     return Optional.ofNullable(lazyType);

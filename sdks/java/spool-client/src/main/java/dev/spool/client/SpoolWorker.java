@@ -215,8 +215,8 @@ public abstract class SpoolWorker implements AutoCloseable {
       if (others == null) {
         Checks.range("The number of handlers", routes.size(), 1, 200);
       }
-      routes.values().forEach(this::checkPayloadType);
-      Optional.ofNullable(others).ifPresent(this::checkPayloadType);
+      routes.values().forEach(this::check);
+      Optional.ofNullable(others).ifPresent(this::check);
       return client.start(
           new WorkerSettings(
               queue,
@@ -237,6 +237,16 @@ public abstract class SpoolWorker implements AutoCloseable {
     }
 
     /** Only logs, because the other handlers of the program may work. */
+    private void check(WorkerSettings.Route<?> route) {
+      checkPayloadType(route);
+      DeferredWork.lazyTypeOf(route.handler())
+          .ifPresent(
+              type ->
+                  Log.warn(
+                      "The handler %s of queue %s returns a %s, which the worker does not run. Its tasks complete without that work, unless a middleware runs it. Do the work before you return, as with block(), or return a CompletableFuture."
+                          .formatted(route.handler().getClass().getName(), queue, type.getName())));
+    }
+
     private void checkPayloadType(WorkerSettings.Route<?> route) {
       if (!(client.codec() instanceof JacksonCodec codec)) {
         return;

@@ -88,6 +88,31 @@ class DeferredWorkTest {
   }
 
   @Test
+  void warnsAtTheStartOfAHandlerThatDeclaresAPublisher() {
+    class Sender implements Handler<Integer> {
+      @Override
+      public Flow.Publisher<String> handle(Task<Integer> task) {
+        return subscriber -> calls.add("subscribed");
+      }
+    }
+    var spool = new FakeSpool();
+    try (var logged = new Logged()) {
+      spool
+          .worker("q")
+          .handle("t", Integer.class, new Sender())
+          .handleOthers(Integer.class, task -> "sent")
+          .start();
+      Log.flush();
+      assertThat(logged.lines)
+          .singleElement()
+          .asString()
+          .contains("WARNING", "Sender of queue q returns a java.util.concurrent.Flow$Publisher");
+    }
+    assertThat(spool.run("q", NewTask.of("t", 1)).error()).isEmpty();
+    assertThat(calls).isEmpty();
+  }
+
+  @Test
   void warnsOnceForEachType() {
     Runnable undo = () -> {};
     var spool = new FakeSpool(new Jackson2Codec());

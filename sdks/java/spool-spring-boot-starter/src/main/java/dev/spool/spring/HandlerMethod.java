@@ -18,7 +18,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.GenericTypeResolver;
@@ -89,11 +88,21 @@ final class HandlerMethod implements Handler<Object> {
 
   private static boolean isAsynchronous(Class<?> owner, Method method) {
     Class<?> result = method.getReturnType();
-    return Stream.of(Future.class, CompletionStage.class, Flow.Publisher.class)
-            .anyMatch(type -> type.isAssignableFrom(result))
-        || ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null
+    return isFuture(result)
+        || isPublisher(result)
         || KotlinDetector.isSuspendingFunction(method)
         || hasAsync(owner, method);
+  }
+
+  private static boolean isFuture(Class<?> type) {
+    return Future.class.isAssignableFrom(type) || CompletionStage.class.isAssignableFrom(type);
+  }
+
+  /** A {@code Mono}, a {@code Flux}, or their like in another library. */
+  static boolean isPublisher(Class<?> type) {
+    return !isFuture(type)
+        && (Flow.Publisher.class.isAssignableFrom(type)
+            || ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null);
   }
 
   static boolean hasAsync(Class<?> owner, Method method) {

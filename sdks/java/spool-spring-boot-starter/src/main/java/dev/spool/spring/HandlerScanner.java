@@ -3,6 +3,7 @@ package dev.spool.spring;
 import dev.spool.client.Task;
 import dev.spool.client.TaskDefinition;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -126,7 +127,8 @@ final class HandlerScanner {
                 "TaskHandler '" + name + "'",
                 definition.type(),
                 definition.payloadType(),
-                bean.handler)));
+                // Hides the class from the worker, which would repeat the warning of checkResult.
+                bean.handler::handle)));
     try {
       checkCalls(name, bean);
     } catch (RuntimeException | LinkageError e) {
@@ -137,17 +139,44 @@ final class HandlerScanner {
 
   private void checkCalls(String name, TaskHandler<?> bean) {
     Class<?> handler = AopUtils.getTargetClass(bean.handler);
+    List<HandlerCalls.Call> calls = HandlerCalls.of(handler);
+    checkResult(handler, calls);
     if (AopUtils.isAopProxy(bean.handler)) {
       checkMethod(name, handler, ClassUtils.getMethod(handler, "handle", Task.class));
       return;
     }
-    for (HandlerCalls.Call call : HandlerCalls.of(handler)) {
+    for (HandlerCalls.Call call : calls) {
       for (String called : context.getBeanNamesForType(call.receiver())) {
         Class<?> owner = classOf(context.getBeanFactory(), called);
-        if (owner != Object.class) {
+        if (owner != Object.class && !Modifier.isPrivate(call.method().getModifiers())) {
           checkMethod(called, owner, AopUtils.getMostSpecificMethod(call.method(), owner));
         }
       }
+    }
+  }
+
+  /** Only warns, because a middleware can subscribe, and the work may be done already. */
+  private void checkResult(Class<?> handler, List<HandlerCalls.Call> calls) {
+    List<String> publishers =
+        calls.stream()
+            .filter(HandlerCalls.Call::isReturned)
+            .map(HandlerCalls.Call::method)
+            .filter(method -> HandlerMethod.isPublisher(method.getReturnType()))
+            .map(
+                method ->
+                    "the %s of %s.%s"
+                        .formatted(
+                            method.getReturnType().getSimpleName(),
+                            method.getDeclaringClass().getSimpleName(),
+                            method.getName()))
+            .distinct()
+            .toList();
+    String source = HandlerCalls.sourceOf(handler);
+    if (!publishers.isEmpty() && checked.add(source + publishers)) {
+      LogFactory.getLog(HandlerScanner.class)
+          .warn(
+              "A TaskHandler in %s returns a publisher, which the worker does not run: %s. Its tasks complete without that work, unless a middleware runs it. Do the work before you return, as with block(), or return a CompletableFuture."
+                  .formatted(source, String.join(", ", publishers)));
     }
   }
 

@@ -27,7 +27,8 @@ public final class TaskHandler<P> {
    * transactional method that could commit after an interrupt.
    *
    * <p>The function must not leave its work to a {@code void} method with {@code @Async}. The
-   * starter warns of such a call.
+   * starter warns of such a call. It also warns if the function returns the {@code Mono} or {@code
+   * Flux} of a method, because the worker does not subscribe to a result.
    */
   public static <P> TaskHandler<P> of(TaskDefinition<P> definition, Handler<P> handler) {
     return new TaskHandler<>(definition, handler);

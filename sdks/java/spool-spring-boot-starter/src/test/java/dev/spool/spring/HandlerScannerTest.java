@@ -7,10 +7,13 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.spool.client.FakeSpool;
+import dev.spool.client.Handler;
 import dev.spool.client.NewTask;
 import dev.spool.client.Task;
 import dev.spool.client.TaskDefinition;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -19,6 +22,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 class HandlerScannerTest {
   static class Audit {
@@ -82,6 +87,77 @@ class HandlerScannerTest {
     }
   }
 
+  static class Reactive {
+    final List<String> sent = new ArrayList<>();
+
+    Mono<Void> send(Task<?> task) {
+      return Mono.fromRunnable(() -> sent.add("mail"));
+    }
+
+    Flux<String> sendAll() {
+      return Flux.just("mail").doOnNext(sent::add);
+    }
+  }
+
+  @Import(Reactive.class)
+  static class ByReference {
+    @Bean
+    TaskHandler<Integer> handler(Reactive mails) {
+      return TaskHandler.of(MAIL, mails::send);
+    }
+
+    @Bean
+    TaskHandler<Integer> other() {
+      return TaskHandler.of(TaskDefinition.of("q", "other", Integer.class), task -> null);
+    }
+  }
+
+  @Import(Reactive.class)
+  static class ByLambda {
+    @Bean
+    TaskHandler<Integer> handler(Reactive mails) {
+      return TaskHandler.of(MAIL, task -> mails.sendAll());
+    }
+  }
+
+  @Import(Reactive.class)
+  static class ByClass {
+    record Sender(Mono<Void> mail) implements Handler<Integer> {
+      @Override
+      public Mono<Void> handle(Task<Integer> task) {
+        return mail;
+      }
+    }
+
+    @Bean
+    TaskHandler<Integer> handler(Reactive mails) {
+      return TaskHandler.of(MAIL, new Sender(mails.sendAll().then()));
+    }
+  }
+
+  @Import(Reactive.class)
+  @SuppressWarnings("FutureReturnValueIgnored") // The worker waits for it.
+  static class Waiting {
+    @Bean
+    TaskHandler<Integer> blocking(Reactive mails) {
+      return TaskHandler.of(
+          MAIL,
+          task -> {
+            Mono<Void> mail = mails.send(task);
+            mail.block();
+            return "sent";
+          });
+    }
+
+    @Bean
+    TaskHandler<Integer> withFuture(Reactive mails) {
+      return TaskHandler.of(
+          TaskDefinition.of("q", "other", Integer.class), task -> mails.send(task).toFuture());
+    }
+  }
+
+  private static final TaskDefinition<Integer> MAIL = TaskDefinition.of("q", "t", Integer.class);
+
   private static List<String> warningsOf(Class<?> application, Consumer<FakeSpool> test) {
     var runner = Applications.withFake("Jackson").withUserConfiguration(application);
     var logger = (Logger) LoggerFactory.getLogger(HandlerScanner.class);
@@ -108,6 +184,28 @@ class HandlerScannerTest {
         .singleElement()
         .asString()
         .contains("calls the @Async method", "Audit.record");
+  }
+
+  @Test
+  void warnsAtTheStartOfAHandlerThatReturnsAPublisher() {
+    Map.of(
+            ByReference.class, "the Mono of Reactive.send",
+            ByLambda.class, "the Flux of Reactive.sendAll",
+            ByClass.class, "the Mono of Sender.handle")
+        .forEach(
+            (application, publisher) ->
+                assertThat(
+                        warningsOf(
+                            application,
+                            spool -> assertThat(spool.run(MAIL.task(1)).error()).isEmpty()))
+                    .singleElement()
+                    .asString()
+                    .contains(application.getName(), publisher, "block()"));
+  }
+
+  @Test
+  void doesNotWarnOfAHandlerThatWaitsForItsPublisher() {
+    assertThat(warningsOf(Waiting.class, HandlerScannerTest::expectSent)).isEmpty();
   }
 
   @Test
