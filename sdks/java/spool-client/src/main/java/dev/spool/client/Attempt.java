@@ -2,12 +2,14 @@ package dev.spool.client;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.spool.client.internal.Choices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a handler, in a real worker or in the fake. */
@@ -20,6 +22,7 @@ final class Attempt {
   private final boolean stopsAtOnce;
   private final Consumer<Json.Raw> onProgress;
   private boolean ended;
+  private volatile boolean hasPaused;
   private volatile @Nullable ThreadContext atFailure;
 
   Attempt(WorkerSettings.Hooks hooks, Consumer<Json> log) {
@@ -51,22 +54,37 @@ final class Attempt {
     followUps.add(task);
   }
 
-  <P> Ending run(Json fields, WorkerSettings.Route<P> route) {
+  /** Whether the handler has paused its limitKey, so that its task goes back to the queue. */
+  boolean hasPaused() {
+    return hasPaused;
+  }
+
+  /**
+   * If the handler asks for a pause, {@code pause} waits for Spool's answer and says whether the
+   * task goes back to the queue. Only then is it known whether the attempt has failed.
+   */
+  <P> Ending run(
+      Json fields, WorkerSettings.Route<P> route, Predicate<PauseLimitKeyException> pause) {
     // The next task gets the same Java thread.
     try (var ignored = ThreadContext.capture().enter()) {
       return runWithListeners(
-          new Task<P>(fields, hooks.codec(), route.payloadType(), this), route.handler());
+          new Task<P>(fields, hooks.codec(), route.payloadType(), this), route.handler(), pause);
     }
   }
 
-  private <P> Ending runWithListeners(Task<P> task, Handler<P> handler) {
+  private <P> Ending runWithListeners(
+      Task<P> task, Handler<P> handler, Predicate<PauseLimitKeyException> pause) {
     List<WorkerListener> listeners = hooks.listeners();
     tell(listeners, listener -> listener.onStart(task));
     long start = System.nanoTime();
     Ending ending = call(task, handler);
     var duration = Duration.ofNanos(System.nanoTime() - start);
+    hasPaused =
+        ending.thrown() != null
+            && Choices.in(ending.thrown()) instanceof PauseLimitKeyException asked
+            && pause.test(asked);
     var outcome =
-        task.isCancelled()
+        task.isCancelled() || hasPaused
             ? WorkerListener.Outcome.CANCELLED
             : ending.isFailure() ? WorkerListener.Outcome.FAILED : WorkerListener.Outcome.COMPLETED;
     if (outcome == WorkerListener.Outcome.FAILED) {

@@ -31,6 +31,7 @@ final class Claims {
   private int failures;
   private int asked;
   private int givingBack;
+  private long requests;
   private long latestTimeoutMs;
 
   Claims(
@@ -53,6 +54,11 @@ final class Claims {
   /** How many tasks the open requests can bring. */
   int asked() {
     return asked;
+  }
+
+  /** How many dequeues and exchanges have been sent. */
+  long requests() {
+    return requests;
   }
 
   boolean isIdle() {
@@ -120,7 +126,7 @@ final class Claims {
         "tasks/release",
         new Json().put("items", List.of(lease.identify(new Json()))),
         response -> response.results("results", 1),
-        lease.timeoutMs + Reports.MAX_OUTAGE_MS);
+        lease.timeoutMs + Repeats.MAX_OUTAGE_MS);
   }
 
   private Json dequeue(int max) {
@@ -161,6 +167,7 @@ final class Claims {
           }
         };
     asked += max;
+    long request = ++requests;
     Runnable abort =
         Loop.call(
             () -> post(action, body, id, timeoutMs, reader),
@@ -169,7 +176,7 @@ final class Claims {
                     () -> {
                       onSuccess.accept(answer.value());
                       if (max > 0) {
-                        accept(answer.leases());
+                        accept(answer.leases(), request);
                       }
                     }),
             failure ->
@@ -209,13 +216,14 @@ final class Claims {
                     .toList()));
   }
 
-  private void accept(List<Lease> leases) {
+  private void accept(List<Lease> leases, long request) {
     outage.clear(this);
     outage.succeeded();
     problem = null;
     failures = 0;
     for (Lease lease : leases) {
       latestTimeoutMs = lease.timeoutMs;
+      lease.request = request;
       onLease.accept(lease);
     }
   }
@@ -228,7 +236,7 @@ final class Claims {
         "queues/" + settings.queue() + "/cancel-dequeues",
         new Json().put("dequeueIds", List.of(id)),
         response -> response.list("releasedIds", String.class),
-        isPatient ? leaseMs + Reports.MAX_OUTAGE_MS : Math.min(leaseMs, 120_000));
+        isPatient ? leaseMs + Repeats.MAX_OUTAGE_MS : Math.min(leaseMs, 120_000));
   }
 
   /** Repeats a release or a cancel until the response is Spool's, and not a gateway's. */

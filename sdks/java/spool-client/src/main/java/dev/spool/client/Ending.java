@@ -1,5 +1,6 @@
 package dev.spool.client;
 
+import dev.spool.client.internal.Choices;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -12,18 +13,11 @@ record Ending(Json item, @Nullable Throwable thrown, ThreadContext context) {
 
   static Ending failure(Throwable thrown, ThreadContext context) {
     var item = new Json();
-    Throwable named = thrown;
-    // Futures and proxies wrap the exception with which a handler chose its retry.
-    for (Throwable cause : ErrorText.chainOf(thrown)) {
-      if (cause instanceof NonRetryableException) {
-        item.put("retryable", false);
-      } else if (cause instanceof RetryAfterException retry) {
-        item.put("retryAfterMs", retry.delay());
-      } else {
-        continue;
-      }
-      named = cause;
-      break;
+    Throwable named = Choices.in(thrown);
+    if (named instanceof NonRetryableException) {
+      item.put("retryable", false);
+    } else if (named instanceof RetryAfterException retry) {
+      item.put("retryAfterMs", retry.delay());
     }
     String type =
         named instanceof InvalidPayloadException ? "INVALID_PAYLOAD" : named.getClass().getName();

@@ -71,7 +71,7 @@ public final class FakeAttempt {
     Attempt started = begin(hooks);
     var view = new TaskSummary(task, spool.codec());
     change(stored -> stored.put("state", "IN_PROGRESS").put("attempt", view.attempt()));
-    Ending ending = started.run(task, route);
+    Ending ending = started.run(task, route, pause -> task.has("limitKey"));
     Map<String, Object> outcome = ending.item().members();
     change(stored -> stored.put("lease", null));
     if (!ending.isFailure()) {
@@ -81,7 +81,7 @@ public final class FakeAttempt {
                   .put("state", "COMPLETED")
                   .put("error", null)
                   .put("result", outcome.get("result")));
-    } else if (started.cancellation.reason() != null) {
+    } else if (started.hasPaused() || started.cancellation.reason() != null) {
       change(stored -> stored.put("state", "ENQUEUED").put("attempt", view.attempt() - 1));
     } else {
       boolean dies =
@@ -110,6 +110,10 @@ public final class FakeAttempt {
             },
             Thread.interrupted() || cancelled);
     return attempt;
+  }
+
+  synchronized boolean hasPaused() {
+    return attempt != null && attempt.hasPaused();
   }
 
   private void change(UnaryOperator<Json> change) {

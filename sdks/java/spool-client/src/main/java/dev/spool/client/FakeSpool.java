@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <p>It does not order, delay, retry or deduplicate tasks. Its workers only register their
  * handlers, and waiting for a task runs the registered handler once.
  *
+ * <p>After a {@link PauseLimitKeyException}, a task with a {@code limitKey} is enqueued again and
+ * has used no attempt. Waiting for that task throws with the code {@code wait_timeout}.
+ *
  * <p>If you interrupt your thread before a run, the handler is cancelled as by a worker's stop.
  *
  * <p>The calls that read and change tasks work on the recorded tasks, but {@link #request} throws.
@@ -222,7 +225,15 @@ public final class FakeSpool extends SpoolClient {
   Json awaitEnd(String taskId, long timeoutMs) {
     Json task = tasks.get(taskId);
     if (TaskState.of(task) == TaskState.ENQUEUED || TaskState.of(task) == TaskState.IN_PROGRESS) {
-      Ending ending = new FakeAttempt(this, task).run().ending;
+      var attempt = new FakeAttempt(this, task);
+      Ending ending = attempt.run().ending;
+      if (attempt.hasPaused()) {
+        throw new SpoolException(
+            "wait_timeout",
+            0,
+            "Task " + taskId + " has paused its limitKey, and the fake runs it only once.",
+            ending.thrown());
+      }
       if (ending.isFailure()) {
         tasks.change(
             taskId,

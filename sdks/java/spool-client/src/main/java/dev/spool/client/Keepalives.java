@@ -6,8 +6,9 @@ import java.util.Set;
 
 /** Extends the leases of a worker, and stops a handler before its lease can end. */
 final class Keepalives {
-  private static final Set<String> ENDED =
-      Set.of("lease_lost", "task_not_found", "already_settled");
+  /** The codes with which Spool says that a lease is over. */
+  static final Set<String> ENDED = Set.of("lease_lost", "task_not_found", "already_settled");
+
   private static final long MAX_CALL_MS = 30_000;
 
   private final Transport transport;

@@ -18,6 +18,11 @@ final class Lease {
   /** Tasks with the same key must not overlap. */
   final String key;
 
+  final @Nullable String limitKey;
+
+  /** The number of the worker's request that has brought the task. */
+  long request;
+
   final long timeoutMs;
   final long arrivedAt = Time.now();
   final long expiresAt;
@@ -53,6 +58,7 @@ final class Lease {
     id = task.string("id");
     token = task.string("leaseToken");
     key = task.findString("threadId").map(thread -> "thread " + thread).orElse(id);
+    limitKey = task.findString("limitKey").orElse(null);
     timeoutMs =
         response.number("keepaliveTimeoutMs", task.number("keepaliveTimeoutMs", fallbackTimeoutMs));
     task.put("keepaliveTimeoutMs", timeoutMs);

@@ -28,6 +28,7 @@ final class RemoteWorker extends SpoolWorker {
   private final Keepalives keepalives;
   private final Claims claims;
   private final Reports reports;
+  private final KeyPauses keyPauses;
   private final ExecutorService handlers;
   private final Thread shutdownHook = new Thread(this::close, "spool-shutdown");
   private final Deque<Lease> waiting = new ArrayDeque<>();
@@ -51,6 +52,7 @@ final class RemoteWorker extends SpoolWorker {
     keepalives = new Keepalives(transport, outage);
     claims = new Claims(transport, settings, outage, this::hold, this::wake);
     reports = new Reports(claims, keepalives, outage, this::wake);
+    keyPauses = new KeyPauses(transport, claims, outage, this::wake);
     handlers = Executors.newCachedThreadPool(settings.threads());
   }
 
@@ -191,8 +193,12 @@ final class RemoteWorker extends SpoolWorker {
     long now = Time.now();
     if (lease.lost) {
       keepalives.remove(lease);
-    } else if (state() != State.RUNNING || lease.canNeverStart(now)) {
+    } else if (state() != State.RUNNING
+        || lease.canNeverStart(now)
+        || keyPauses.hasOvertakenPause(lease)) {
       release(lease);
+    } else if (keyPauses.isAsking(lease)) {
+      waiting.add(lease);
     } else if (running.size() < concurrency()
         && lease.hasTimeToStart(now)
         && Exclusion.tryEnter(lease)) {
@@ -250,9 +256,10 @@ final class RemoteWorker extends SpoolWorker {
   private void run(Lease lease, Attempt attempt, TaskLog log) {
     Runnable next = () -> end(lease, null, false);
     try {
+      var route = settings.routeOf(lease.task).orElseThrow();
       var report =
           new Reports.Report(
-              lease, attempt.run(lease.task, settings.routeOf(lease.task).orElseThrow()));
+              lease, attempt.run(lease.task, route, asked -> pauseLimitKey(lease, asked)));
       boolean cancelled = attempt.cancellation.reason() != null;
       next = () -> end(lease, report, cancelled);
       log.close();
@@ -261,13 +268,32 @@ final class RemoteWorker extends SpoolWorker {
     }
   }
 
+  /** Runs on the handler's thread, so the task keeps its slot and its lease until the answer. */
+  private boolean pauseLimitKey(Lease lease, PauseLimitKeyException asked) {
+    Json body = KeyPauses.bodyOf(asked);
+    var releases = new CompletableFuture<Boolean>();
+    Loop.run(
+        () -> {
+          // The handler has ended, so neither a stop nor the end of the lease may cancel it.
+          lease.attempt = null;
+          if (lease.isAbandoned()) {
+            releases.complete(false);
+          } else {
+            keyPauses.ask(lease, body, releases);
+          }
+        });
+    return releases.join();
+  }
+
   private void end(Lease lease, Reports.@Nullable Report report, boolean cancelled) {
     lease.attempt = null;
-    running.remove(lease);
+    boolean hasPaused = running.remove(lease).hasPaused();
     justStarted.remove(lease);
     Exclusion.leave(lease);
     if (report == null || (cancelled && lease.isAbandoned()) || state() == State.STOPPED) {
       keepalives.remove(lease);
+    } else if (hasPaused) {
+      release(lease);
     } else if (cancelled && report.isFailure()) {
       Log.info("Task " + lease.id + " is unfinished, and goes back to the queue.");
       release(lease);
@@ -288,8 +314,9 @@ final class RemoteWorker extends SpoolWorker {
     claims.release(lease);
   }
 
-  private static void interrupt(Lease lease, Attempt attempt) {
-    if (attempt.cancellation.reason() == null) {
+  private static void interrupt(Lease lease) {
+    Attempt attempt = lease.attempt;
+    if (attempt != null && attempt.cancellation.reason() == null) {
       Log.warn(
           "The handler of task " + lease.id + " is interrupted, because the worker is stopping.");
       attempt.cancellation.cancel("The worker is stopping.");
@@ -304,10 +331,11 @@ final class RemoteWorker extends SpoolWorker {
       cancelAt = Math.min(cancelAt, now);
     }
     if (now >= cancelAt) {
-      running.forEach(RemoteWorker::interrupt);
+      running.keySet().forEach(RemoteWorker::interrupt);
     }
     if ((keepalives.isEmpty() && claims.isIdle()) || now >= cancelAt + LAST_CALLS_MS) {
       state.set(State.STOPPED);
+      keyPauses.close();
       finished.complete(keepalives.isEmpty());
     }
   }

@@ -13,9 +13,6 @@ import java.util.function.Consumer;
  * outcome harms no other.
  */
 final class Reports {
-  /** After an outage, Spool still takes a call for an expired lease. */
-  static final long MAX_OUTAGE_MS = 300_000;
-
   private static final int MAX_EXCHANGES = 2;
 
   /** One large exchange costs Spool less than two small ones, so only a slow one is overtaken. */
@@ -31,16 +28,15 @@ final class Reports {
     private final Lease lease;
     private final Ending ending;
     private final Json.Raw item;
-    private int failures;
+    private final Repeats repeats;
 
     /** Failures in a row while a probe got through. */
     private int strikes;
 
-    private int renewalsAtFirstFailure;
-
     Report(Lease lease, Ending ending) {
       this.lease = lease;
       this.ending = ending;
+      repeats = new Repeats(lease);
       item = new Json.Raw(lease.identify(ending.item().copy()).toString());
     }
 
@@ -113,7 +109,7 @@ final class Reports {
     claims.exchange(
         body,
         max,
-        timeoutOf(batch.get(0)),
+        batch.get(0).repeats.timeoutMs(),
         response ->
             List.of(
                 response.results("complete", complete.size()),
@@ -133,14 +129,6 @@ final class Reports {
 
   private static List<Json.Raw> itemsOf(List<Report> reports) {
     return reports.stream().map(report -> report.item).toList();
-  }
-
-  /**
-   * The first try ends in time to cancel its dequeue before a default lease expires. Less patience
-   * would flood a slow Spool with repeats.
-   */
-  private static long timeoutOf(Report report) {
-    return report.failures == 0 ? 10_000 : 30_000;
   }
 
   private void settle(List<Report> reports, List<Json> results) {
@@ -174,7 +162,7 @@ final class Reports {
               .reduced(why)
               .ifPresentOrElse(less -> replace(report, less, why), () -> drop(report, why));
       case "unauthenticated", "forbidden" -> {
-        if (Time.now() < report.lease.end) {
+        if (report.repeats.canAwaitAccess()) {
           retry(report, failure);
         } else {
           drop(report, why);
@@ -203,11 +191,11 @@ final class Reports {
     claims.exchange(
         new Json().put("complete", List.of(item)),
         0,
-        timeoutOf(report),
+        report.repeats.timeoutMs(),
         response -> response.results("complete", 1),
         passed -> {
           resends--;
-          if (++report.strikes >= (isRefusal(failure) ? 3 : 7)) {
+          if (++report.strikes >= (Repeats.isRefusal(failure) ? 3 : 7)) {
             replace(report, less, failure.getMessage());
           } else {
             retry(report, failure);
@@ -219,29 +207,19 @@ final class Reports {
         });
   }
 
-  /** A report that never gets through must not hold its thread for ever, even if keepalives do. */
   private void retryInOutage(Report report, SpoolException failure) {
     report.strikes = 0;
-    int renewals = report.failures == 0 ? 0 : report.lease.renewals - report.renewalsAtFirstFailure;
-    if (renewals >= (isRefusal(failure) ? 6 : 30)
-        || Time.now() > report.lease.end + MAX_OUTAGE_MS) {
-      drop(report, failure.getMessage());
-    } else {
+    if (report.repeats.canOutlast(failure)) {
       retry(report, failure);
+    } else {
+      drop(report, failure.getMessage());
     }
-  }
-
-  private static boolean isRefusal(SpoolException failure) {
-    return !failure.isTransient() && failure.status() != 401;
   }
 
   private void retry(Report report, SpoolException failure) {
-    if (report.failures++ == 0) {
-      report.renewalsAtFirstFailure = report.lease.renewals;
-    }
     troubled.add(report.lease);
-    Loop.after(
-        Math.min(Time.pause(report.failures, failure), report.lease.timeoutMs / 3),
+    report.repeats.plan(
+        failure,
         () -> {
           again.add(report);
           onChange.run();

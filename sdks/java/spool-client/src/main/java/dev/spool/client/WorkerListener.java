@@ -10,13 +10,19 @@ public interface WorkerListener {
     COMPLETED,
     /** It threw, or the payload did not fit. */
     FAILED,
-    /** It was told to stop, and has returned or thrown since. */
+    /**
+     * It was told to stop, and has returned or thrown since. Or it has given its task back with a
+     * {@link PauseLimitKeyException}.
+     */
     CANCELLED
   }
 
   /** Called before the handler. */
   default void onStart(Task<?> task) {}
 
-  /** Called after the handler, before Spool learns the outcome. */
+  /**
+   * Called after the handler, before Spool learns the outcome. If the handler asks for a pause,
+   * Spool has answered that call by then.
+   */
   default void onEnd(Task<?> task, Outcome outcome, Duration duration) {}
 }

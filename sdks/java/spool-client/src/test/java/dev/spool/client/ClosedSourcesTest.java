@@ -146,6 +146,7 @@ class ClosedSourcesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 5})
+  @SuppressWarnings("StreamToIterable") // Handlers return such a lambda.
   void retriesAnImportThatThePartnerCutsOff(int rows) throws Exception {
     List<Function<Stream<Integer>, Object>> shapes =
         List.of(
@@ -155,7 +156,7 @@ class ClosedSourcesTest {
             stream -> stream.mapToInt(count -> count),
             stream -> stream.iterator(),
             stream -> (Iterable<Integer>) stream::iterator,
-            CompletableFuture::completedFuture);
+            stream -> CompletableFuture.completedStage(stream));
     for (var shape : shapes) {
       saved.clear();
       try (var partner = new Partner(rows)) {
@@ -198,6 +199,7 @@ class ClosedSourcesTest {
   }
 
   @Test
+  @SuppressWarnings({"StreamResourceLeak", "UnnecessaryMethodReference"})
   void completesIfTheHandlerHasClosedTheFile() throws Exception {
     Path file = file();
     for (Object result :
@@ -214,8 +216,8 @@ class ClosedSourcesTest {
             afterClosing(
                 new InputStreamReader(new ByteArrayInputStream(new byte[1]), UTF_8),
                 text -> new BufferedReader(text).lines()),
-            afterClosing(new Scanner(file), scanner -> scanner),
-            afterClosing(new Scanner(file), Scanner::tokens),
+            afterClosing(new Scanner(file, UTF_8), scanner -> scanner),
+            afterClosing(new Scanner(file, UTF_8), Scanner::tokens),
             afterClosing(Files.list(folder), paths -> paths.map(Path::toString)),
             afterClosing(Files.walk(folder), paths -> paths),
             afterClosing(

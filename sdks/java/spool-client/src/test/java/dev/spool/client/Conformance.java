@@ -28,6 +28,8 @@ public final class Conformance {
       String fail,
       Boolean retryable,
       Long retryAfterMs,
+      Long pauseMs,
+      String failUntil,
       String text,
       Long serial,
       BigDecimal amount) {}
@@ -123,11 +125,14 @@ public final class Conformance {
     if (order.followUpQueue() != null) {
       task.followUp(order.followUpQueue(), NewTask.of("next", order));
     }
-    if (order.fail() == null) {
+    if (order.fail() == null || (order.failUntil() != null && !isMissing(order.failUntil()))) {
       Runnable function = () -> print("called " + task.id() + " " + task.leaseToken());
       return Boolean.TRUE.equals(order.returnFunction())
           ? function
           : new Receipt(order.text(), order.serial(), order.amount());
+    }
+    if (order.pauseMs() != null) {
+      throw new PauseLimitKeyException(Duration.ofMillis(order.pauseMs()), order.fail());
     }
     if (Boolean.FALSE.equals(order.retryable())) {
       throw new NonRetryableException(order.fail());

@@ -1,5 +1,7 @@
 package dev.spool.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,6 +17,10 @@ import java.util.function.Predicate;
 final class LossyGateway implements AutoCloseable {
   final SpoolClient client;
   volatile Predicate<String> losesNext = request -> false;
+
+  /** Answers these requests with 404, as a Spool that lacks their route. */
+  volatile Predicate<String> lacks = request -> false;
+
   private final java.util.concurrent.ExecutorService threads = Executors.newCachedThreadPool();
   private final HttpServer server;
 
@@ -26,6 +32,13 @@ final class LossyGateway implements AutoCloseable {
         "/",
         call -> {
           try (call) {
+            if (lacks.test(call.getRequestURI().toString())) {
+              call.getRequestBody().readAllBytes();
+              call.sendResponseHeaders(404, 0);
+              call.getResponseBody()
+                  .write("{\"code\":\"not_found\",\"detail\":\"No route.\"}".getBytes(UTF_8));
+              return;
+            }
             var request =
                 HttpRequest.newBuilder(
                         URI.create(System.getenv("SPOOL_URL") + call.getRequestURI()))

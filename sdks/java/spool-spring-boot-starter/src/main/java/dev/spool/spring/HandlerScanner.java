@@ -123,12 +123,12 @@ final class HandlerScanner {
     add(
         definition.queue(),
         validation.always(
-            new FoundHandler<>(
+            new FoundHandler<P>(
                 "TaskHandler '" + name + "'",
                 definition.type(),
                 definition.payloadType(),
                 // Hides the class from the worker, which would repeat the warning of checkResult.
-                bean.handler::handle)));
+                task -> bean.handler.handle(task))));
     try {
       checkCalls(name, bean);
     } catch (RuntimeException | LinkageError e) {

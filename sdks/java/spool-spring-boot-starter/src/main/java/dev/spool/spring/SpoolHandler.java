@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Makes a bean's method the handler of tasks. It takes the payload, a {@link
  * dev.spool.client.Task}, both or neither. Its return value is the task's result, and an exception
- * fails the attempt.
+ * fails the attempt. A {@link dev.spool.client.PauseLimitKeyException} gives the task back instead.
  *
  * <p>Through the {@code Task}, the method can report progress, add follow-ups and learn that its
  * lease is lost. The worker renews the lease for as long as the method runs.

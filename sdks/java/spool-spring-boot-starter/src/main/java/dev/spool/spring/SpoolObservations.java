@@ -2,7 +2,9 @@ package dev.spool.spring;
 
 import dev.spool.client.EnqueueObserver;
 import dev.spool.client.Middleware;
+import dev.spool.client.PauseLimitKeyException;
 import dev.spool.client.Task;
+import dev.spool.client.internal.Choices;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.transport.ReceiverContext;
@@ -50,13 +52,25 @@ final class SpoolObservations implements EnqueueObserver {
               (carrier, name) ->
                   name.equals(TRACEPARENT) ? carrier.traceparent().orElse(null) : null);
       context.setCarrier(task);
-      return Observation.createNotStarted("spool.attempt", () -> context, registry.get())
-          .contextualName(task.queue() + " process")
-          .lowCardinalityKeyValue("queue", task.queue())
-          .lowCardinalityKeyValue("type", typeTag.apply(task))
-          .highCardinalityKeyValue("spool.task.id", task.id())
-          .highCardinalityKeyValue("spool.task.attempt", Integer.toString(task.attempt()))
-          .observeChecked(next::call);
+      var observation =
+          Observation.createNotStarted("spool.attempt", () -> context, registry.get())
+              .contextualName(task.queue() + " process")
+              .lowCardinalityKeyValue("queue", task.queue())
+              .lowCardinalityKeyValue("type", typeTag.apply(task))
+              .highCardinalityKeyValue("spool.task.id", task.id())
+              .highCardinalityKeyValue("spool.task.attempt", Integer.toString(task.attempt()))
+              .start();
+      try (var ignored = observation.openScope()) {
+        return next.call();
+      } catch (Throwable e) {
+        // A pause gives the task back, which is no failure.
+        if (!(Choices.in(e) instanceof PauseLimitKeyException && task.limitKey().isPresent())) {
+          observation.error(e);
+        }
+        throw e;
+      } finally {
+        observation.stop();
+      }
     };
   }
 }
