@@ -8,6 +8,7 @@ import {
   losslessOutage,
   lossyPromotion,
   lossyPromotionDuringBackup,
+  privilegedSwitchover,
   switchover,
   writableOldPrimary,
 } from './failovers.js';
@@ -35,6 +36,7 @@ const stageOf = (name: string, failover: Failover): Stage => ({
 export const failoverStages: readonly Stage[] = [
   stageOf('switchover', switchover),
   ...[
+    stageOf('privileged-switchover', privilegedSwitchover),
     stageOf('blip', blip),
     stageOf('failback', failback),
     stageOf('writable-old-primary', writableOldPrimary),

@@ -52,6 +52,33 @@ export const switchover: Failover = {
   },
 };
 
+const commitsOf = async (server: DatabaseServer): Promise<string> =>
+  JSON.stringify(await queryServer(server, 'SELECT @@GLOBAL.gtid_executed'));
+
+/** The time that the manual allows for the commits that were under way when the primary became read-only. */
+const openCommitsMs = 1_000;
+/** The address moves this long after the standby has left the primary, as a DNS name does. */
+const addressLagMs = 4_000;
+
+export const privilegedSwitchover: Failover = {
+  fault: "a switchover in which Spool's user may write to the read-only old primary, and the address lags",
+  async inject(run) {
+    const { pair } = run;
+    // Spool connects as root, whom only super_read_only stops.
+    await queryServer(pair.primary, 'SET GLOBAL read_only = ON');
+    await pause(openCommitsMs);
+    await pair.catchUp();
+    await pair.stopReplication();
+    const commits = await commitsOf(pair.primary);
+    await pause(addressLagMs);
+    await pair.promote('stay');
+    await run.expectWrites(resumeWithinMs);
+    await expectAuditEntry(run);
+    const isUnchanged = commits === (await commitsOf(pair.standby));
+    run.expect(isUnchanged, 'old primary', 'Spool wrote to the read-only old primary');
+  },
+};
+
 export const failback: Failover = {
   fault: 'a switchover to the standby, and soon another one back',
   async inject(run) {
@@ -62,9 +89,6 @@ export const failback: Failover = {
     await run.expectWrites(returnWithinMs);
   },
 };
-
-const commitsOf = async (server: DatabaseServer): Promise<string> =>
-  JSON.stringify(await queryServer(server, 'SELECT @@GLOBAL.gtid_executed'));
 
 const blipMs = 5_000;
 /** Writes go on within this time after a blip. */
