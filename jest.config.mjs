@@ -52,6 +52,7 @@ const ofInnodb = [
   'online-migrations',
   'process-list',
   'failover',
+  'fences-and-losses',
   'backup-of-releases',
   'packets',
   'shared-transactions',

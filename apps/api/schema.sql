@@ -1131,6 +1131,16 @@ CREATE TABLE primary_server (
   PRIMARY KEY (id)
 );
 
+-- Confirmed commits that a new primary lacks. A row stays until its commit has arrived, or is reported as lost.
+CREATE TABLE missing_commits (
+  -- The commit's row in transaction_marks.
+  `mark` BINARY(16) NOT NULL,
+  `committed_at` DATETIME(3) NOT NULL,
+  -- When the replica that confirmed the commit changed to this server.
+  `changed_at` DATETIME(3) NOT NULL,
+  PRIMARY KEY (mark)
+);
+
 -- One row that keeps replicas from serving if they are too old for the schema or for a feature in use (ADR
 -- 29).
 CREATE TABLE schema_floor (

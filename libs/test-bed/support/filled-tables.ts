@@ -141,6 +141,7 @@ const filledTables = [
   'overrides',
   // It keeps its one row. MySQL would count the first opening of the table among the reads of a statement.
   'primary_server',
+  'missing_commits',
 ];
 
 /** Half of the tasks have no thread, half are in threads of twenty; some are due, some much later. */

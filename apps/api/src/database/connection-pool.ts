@@ -5,7 +5,8 @@ import type { DataSource } from 'typeorm';
 import type { Metrics, Sample } from '../telemetry/metrics.js';
 import { BorrowedConnection, sessionIds } from './borrowed-connection.js';
 import { resetConnection, resetSocket, serverTypeOf, socketOf } from './data-source.js';
-import { DatabaseUnavailable, hasTimedOut, isConnectionLimit } from './database-error.js';
+import { DatabaseUnavailable, hasTimedOut, hourlyLimitOf, isConnectionLimit } from './database-error.js';
+import { LimitBackoff, limitTrialMs } from './limit-backoff.js';
 import type { LivenessProbe } from './liveness.js';
 import { PipelinedSession } from './pipelined-session.js';
 import type { Access, ServerGate } from './server-gate.js';
@@ -82,6 +83,7 @@ export class ConnectionPool {
    * the address has pointed to the right server again, and the connection is dropped.
    */
   private readonly strays = new WeakMap<PoolConnection, number>();
+  private readonly backoff = new LimitBackoff();
   private gate: ServerGate | null = null;
   private inUse = 0;
   private waiting = 0;
@@ -96,6 +98,8 @@ export class ConnectionPool {
     this.gate = gate;
     gate.on('leave', () => {
       for (const connection of this.known) resetSocket(connection);
+      // Each server counts the use of an account by itself.
+      this.backoff.end();
     });
   }
 
@@ -117,12 +121,21 @@ export class ConnectionPool {
     access: Access = 'write',
     watch?: Watcher,
   ): Promise<Result> {
-    const borrowed = await this.borrow(access, watch);
+    this.backoff.admit();
+    let borrowed: BorrowedConnection | undefined;
     try {
+      borrowed = await this.borrow(access, watch);
+      this.backoff.end();
       return await work(borrowed);
+    } catch (error) {
+      // At the limit of connections, the open ones still work.
+      const limit = hourlyLimitOf(error);
+      if (limit === 'queries' || (limit === 'connections' && this.known.size === 0))
+        this.backoff.begin(error);
+      throw error;
     } finally {
-      this.inUse -= 1;
-      borrowed.release();
+      if (borrowed !== undefined) this.inUse -= 1;
+      borrowed?.release();
     }
   }
 
@@ -171,7 +184,10 @@ export class ConnectionPool {
         return await connectInTime(this.dataSource);
       } catch (error) {
         if (!isConnectionLimit(error) || this.known.size === 0 || performance.now() > untilMs) throw error;
-        await pause(limitDelayMs);
+        // Room for a connection can come at any moment, but an hourly limit lasts.
+        const retryAtMs = performance.now() + (hourlyLimitOf(error) === null ? 0 : limitTrialMs);
+        do await pause(limitDelayMs);
+        while (this.usage.idle === 0 && performance.now() < retryAtMs);
       }
     }
   }

@@ -1,7 +1,7 @@
 import { QueryFailedError } from 'typeorm';
 import { SpoolError } from '../shared/spool-error.js';
 import type { DatabaseErrorKind } from '../telemetry/transaction-kinds.js';
-import { kindOfTransientError } from './transient-errors.js';
+import { isErrorOfProxy, kindOfTransientError } from './transient-errors.js';
 import { transientErrorsOfOceanBase } from './server/kinds.js';
 
 /** A statement got no response and is not running on the server, so no response will ever come. */
@@ -77,7 +77,7 @@ export class UnsuitableServer extends Error {
 const deadlocks = [1213, 1020, 3101, 1206];
 /** The statement was killed, or exceeded the server's time limit. */
 const interruptions = [1028, 1317, 1969, 3024];
-const lostConnections = [1053, 1077, 1079, 1152, 1156, 1158, 1159, 1160, 1161, 1184, 1927, 3169, 4031];
+const lostConnections = [1053, 1077, 1079, 1152, 1156, 1158, 1159, 1160, 1161, 1184, 3169, 4031];
 /** The server is too busy, or has no memory or thread for a connection, or is not in service. */
 const busyServers = [1037, 1040, 1041, 1047, 1135, 1203, 1226, 1637, 3032, 3168];
 /**
@@ -184,10 +184,31 @@ const isReadOnlyEngine = (error: unknown): boolean =>
   [1005, 1015, 1030].some((number) => number === errorNumberOf(error)) &&
   /(?<![\w`'])165 [-"']/.test(driverMessageOf(error));
 
+/** The value with which a commit marker fails on a read-only server (`server/commit-markers.ts`). */
+export const fencedText = 'the server is read-only';
+
+const isFenced = (error: unknown): boolean =>
+  errorNumberOf(error) === 1292 && driverMessageOf(error).includes(fencedText);
+
+/** The hourly limits of an account, each with its names in the messages of MariaDB and MySQL. */
+const hourlyLimits = [
+  ['connections', /'max_connections_per_hour'/],
+  ['queries', /'max_(queries_per_hour|questions)'/],
+  ['updates', /'max_updates(_per_hour)?'/],
+] as const;
+
+/** Which hourly limit the database account has reached. Null for any other error. */
+export const hourlyLimitOf = (error: unknown): (typeof hourlyLimits)[number][0] | null => {
+  if (errorNumberOf(error) !== 1226) return null;
+  return hourlyLimits.find(([, name]) => name.test(driverMessageOf(error)))?.[0] ?? null;
+};
+
 /** Classifies an error of TypeORM or mysql2. */
 export const errorKindOf = (error: unknown): DatabaseErrorKind => {
   if (error instanceof TransactionConflict) return 'deadlock';
-  if (error instanceof ServerReadOnly || isReadOnlyEngine(error)) return 'read-only';
+  if (error instanceof ServerReadOnly || isReadOnlyEngine(error) || isFenced(error)) return 'read-only';
+  // The connection still serves reads, so it stays open.
+  if (hourlyLimitOf(error) === 'updates') return 'cannot-write';
   if (error instanceof ConnectionSilent || error instanceof UserReplaced) return 'connection-lost';
   if (error instanceof UnsuitableServer || isOtherOption(error)) return 'refused';
   if (isInterruptedUpdate(error)) return 'interrupted';
@@ -204,8 +225,8 @@ export const errorKindOf = (error: unknown): DatabaseErrorKind => {
  * itself fails with one of them, it has rolled everything back.
  */
 const errorsOfStatements = new Set<number | null>([
-  1015, 1036, 1038, 1054, 1064, 1104, 1114, 1142, 1143, 1146, 1175, 1227, 1264, 1286, 1290, 1366, 1370, 1406,
-  1665, 1792, 1836, 1874, 1881,
+  1015, 1036, 1038, 1054, 1064, 1104, 1114, 1142, 1143, 1146, 1175, 1226, 1227, 1264, 1286, 1290, 1292, 1366,
+  1370, 1406, 1665, 1792, 1836, 1874, 1881,
 ]);
 const kindsWithoutCommit: ReadonlySet<DatabaseErrorKind> = new Set([
   'deadlock',
@@ -229,12 +250,17 @@ export const adviceOn = (error: unknown): string => {
 };
 
 /**
- * Returns advice, without a final full stop, if the database user has reached `max_connections_per_hour`. Returns null
- * for any other error. The error's causes are checked too.
+ * Returns advice, without a final full stop, if the database user has reached a limit of its account. Returns null for
+ * any other error. The error's causes are checked too.
  */
 export const adviceOnAccountLimit = (error: unknown): string | null => {
-  if (errorNumberOf(error) === 1226 && driverMessageOf(error).includes('max_connections_per_hour'))
-    return 'The user of DATABASE_URL has reached its max_connections_per_hour: raise that limit, or let Spool connect less often with SPOOL_PRIMARY_CHECK_MS';
+  const reached = 'The user of DATABASE_URL has reached its';
+  const limit = hourlyLimitOf(error);
+  if (limit === 'connections')
+    return `${reached} max_connections_per_hour: raise that limit, or let Spool connect less often with SPOOL_PRIMARY_CHECK_MS`;
+  if (limit !== null) return `${reached} max_${limit}_per_hour: raise or remove that limit`;
+  if (isConnectionLimit(error) && driverMessageOf(error).includes('max_user_connections'))
+    return `${reached} max_user_connections: raise that limit, or lower SPOOL_DATABASE_POOL_SIZE`;
   return error instanceof Error && error.cause !== undefined ? adviceOnAccountLimit(error.cause) : null;
 };
 
@@ -260,8 +286,14 @@ export const isDriverError = (error: unknown): boolean => {
 /** Whether a statement failed, as opposed to a connection that could not be made. */
 export const isFailedStatement = (error: unknown): boolean => error instanceof QueryFailedError;
 
-/** Whether the error came from the server, which proves that the server is alive. */
+/** Whether the error is a response of the server, or of a proxy in its place. */
 export const isServerError = (error: unknown): boolean => errorNumberOf(error) !== null;
+
+/** Whether the error proves that a database server is alive. A proxy also responds while it has no server. */
+export const isSignOfLife = (error: unknown): boolean => {
+  const number = errorNumberOf(error);
+  return number !== null && !isErrorOfProxy(number, driverMessageOf(error));
+};
 
 export const hasTimedOut = (error: unknown): boolean => {
   const code = driverPropertyOf(error, 'code');

@@ -356,7 +356,7 @@ export class Database {
       const watch = isWatched ? new StallWatch(this.sideRead) : null;
       try {
         this.commits?.admit();
-        const marker = new CommitMarker();
+        const marker = new CommitMarker(this.gate?.obeysReadOnly);
         const attempt = await this.useForWrite(
           (connection) => attemptTransaction(connection, marker, bounded),
           callersWatch ?? watch,

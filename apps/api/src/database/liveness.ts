@@ -1,5 +1,5 @@
 import type { DatabaseServer } from './data-source.js';
-import { ConnectionSilent, DatabaseUnavailable, hasTimedOut, isServerError } from './database-error.js';
+import { ConnectionSilent, DatabaseUnavailable, hasTimedOut, isSignOfLife } from './database-error.js';
 import { endAbandonedSession, isRunningStatement, type SessionId } from './server/running-statements.js';
 import { SideConnection } from './side-connection.js';
 
@@ -112,7 +112,7 @@ export class LivenessProbe {
     } catch (error) {
       if (hasTimedOut(error)) this.circuitBreaker.trip();
       // A server that refuses the probe, for example because of too many connections, is alive.
-      return isServerError(error);
+      return isSignOfLife(error);
     }
   }
 }

@@ -30,6 +30,8 @@ export interface ServerGate {
   /** Whether writes must wait, because the address leads to another server. */
   readonly isPaused: boolean;
   readonly refusal: WriteRefusal | null;
+  /** Whether a read-only server must get no commit, even from a user who has the privilege to write there. */
+  readonly obeysReadOnly: boolean;
   /**
    * Finds out which server a session is connected to. If `access` is `read` and the server is the one that this replica
    * writes to, the check queries no table. Otherwise a lock on that table would block all reads.

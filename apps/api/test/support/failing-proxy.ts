@@ -15,6 +15,7 @@ const queryCommand = 3;
 export class FailingProxy {
   error: ProxyError | null = null;
   errorsSent = 0;
+  connections = 0;
   private readonly sockets = new Set<Socket>();
   private readonly server = createServer({ noDelay: true }, (client) => this.relay(client));
 
@@ -30,6 +31,11 @@ export class FailingProxy {
     const url = new URL(this.target);
     url.port = String((this.server.address() as AddressInfo).port);
     return url.href;
+  }
+
+  /** New connections go to this server. */
+  moveTo(serverUrl: string): void {
+    this.target.port = new URL(serverUrl).port;
   }
 
   /** Ends the open connections. */
@@ -48,6 +54,7 @@ export class FailingProxy {
   }
 
   private relay(client: Socket): void {
+    this.connections += 1;
     const server = connect({ host: this.target.hostname, port: Number(this.target.port), noDelay: true });
     for (const [socket, other] of [[client, server] as const, [server, client] as const]) {
       this.sockets.add(socket);

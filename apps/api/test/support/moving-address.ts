@@ -44,7 +44,7 @@ export const setUpMovingAddress = () => {
   });
 
   /** Spool on the first server, behind an address that can move. It looks at the address only when the test says so. */
-  const setUp = async (environment = {}) => {
+  const setUp = async (environment = {}, startAddress = (url) => NetworkProxy.start(url)) => {
     const [first, second] = servers();
     for (const server of servers())
       await runOn(
@@ -54,7 +54,7 @@ export const setUpMovingAddress = () => {
         `DROP DATABASE IF EXISTS ${name}`,
         `CREATE DATABASE ${name}`,
       );
-    const address = await NetworkProxy.start(first.rootUrl + name);
+    const address = await startAddress(first.rootUrl + name);
     const spool = await startSpool({
       environment: { DATABASE_URL: address.url, SPOOL_LOG_LEVEL: 'silent', ...environment },
     });

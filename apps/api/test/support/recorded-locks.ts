@@ -36,6 +36,7 @@ const unorderedTables: Readonly<Record<string, string>> = {
   error_group_changes: 'the lock of the dead task guards the row, and a fold skips locked rows',
   error_group_hours: 'the lock of the fold guards the row',
   error_group_threads: 'the lock of the fold guards the row',
+  missing_commits: 'the lock of primary_server guards the row',
   id_spans: 'its transaction locks no other table',
   shard_blocks: 'its transaction locks no other table',
   transaction_marks: 'each row is new, with a random key',

@@ -59,6 +59,7 @@ import { CreatePrimaryServer1764795000000 } from './1764795000000-create-primary
 import { KeepIdempotencyKeys1764796000000 } from './1764796000000-keep-idempotency-keys.js';
 import { CreateOverrides1764797000000 } from './1764797000000-create-overrides.js';
 import { KeepTurns1764798000000 } from './1764798000000-keep-turns.js';
+import { CreateMissingCommits1764799000000 } from './1764799000000-create-missing-commits.js';
 
 /** A migration's class. `name` ends with the migration's timestamp, and the database records that name. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -125,4 +126,5 @@ export const migrations: readonly Migration[] = [
   KeepIdempotencyKeys1764796000000,
   CreateOverrides1764797000000,
   KeepTurns1764798000000,
+  CreateMissingCommits1764799000000,
 ];

@@ -1,15 +1,28 @@
 import { randomBytes } from 'node:crypto';
-import { errorKindOf } from '../database-error.js';
+import { errorKindOf, fencedText } from '../database-error.js';
 import type { Connection, Sql } from '../pipelined-session.js';
 
-const insertMarker = 'INSERT INTO transaction_marks (mark, made_at) VALUES (?, NOW(3))';
+/** MariaDB 12 has names for the values of read_only, where other servers have numbers. */
+const isReadOnly = "CONCAT(@@read_only) NOT IN ('0', 'OFF')";
+
+/**
+ * SQL for the time of a marker. A read-only server lets a privileged user write, and a switchover would lose those
+ * writes. So on such a server the value is a text, which the column refuses.
+ */
+const madeAt = (obeysReadOnly: boolean): string =>
+  obeysReadOnly ? `IF(${isReadOnly}, '${fencedText}', NOW(3))` : 'NOW(3)';
+
+const insertMarker = (time: string): string =>
+  `INSERT INTO transaction_marks (mark, made_at) VALUES (?, ${time})`;
+/** Fails like {@link madeAt} on a read-only server, and reads no row on any other. */
+const failIfReadOnly = `UPDATE transaction_marks SET made_at = '${fencedText}' WHERE mark = ? AND ${isReadOnly}`;
 const insertMarkerWithIds = `
   INSERT INTO transaction_marks (mark, made_at, first_id, id_step)
   VALUES (?, NOW(3), LAST_INSERT_ID(), @@SESSION.auto_increment_increment)`;
 const selectGenerated = `
   SELECT LAST_INSERT_ID() AS first_id, @@SESSION.auto_increment_increment AS id_step`;
 const selectMarker = 'SELECT first_id, id_step FROM transaction_marks WHERE mark = ?';
-const insertMarkerAndCheck = 'INSERT INTO transaction_marks (mark, made_at) VALUES (?, NOW(3)), (?, NOW(3))';
+const insertMarkerAndCheck = (time: string): string => `${insertMarker(time)}, (?, NOW(3))`;
 const countMarkers = 'SELECT COUNT(*) AS count FROM transaction_marks WHERE mark = ?';
 const selectFutureMarker = `
   SELECT 1 FROM transaction_marks FORCE INDEX (transaction_marks_by_age) WHERE made_at > NOW(3) LIMIT 1`;
@@ -47,9 +60,16 @@ export class CommitMarker {
   private keepsIds = false;
   private recovered: GeneratedIds | undefined;
 
-  /** Writes the marker, unless it has been written. */
+  /** With `obeysReadOnly`, the transaction fails on a read-only server, whatever the privileges of the user. */
+  constructor(readonly obeysReadOnly = false) {}
+
+  /**
+   * Writes the marker, as the last statement before the COMMIT. If the marker has been written with the ids, read_only
+   * is tested by a statement of its own, because the server may have become read-only since.
+   */
   write(sql: Pick<Sql, 'defer'>): void {
-    if (!this.isWritten) sql.defer(insertMarker, [this.value]);
+    if (!this.isWritten) sql.defer(insertMarker(madeAt(this.obeysReadOnly)), [this.value]);
+    else if (this.obeysReadOnly) sql.defer(failIfReadOnly, [this.value]);
     this.isWritten = true;
   }
 
@@ -113,7 +133,8 @@ export class CommitMarkerCheck {
 
   private async isMarked(connection: Pick<Connection, 'query'>): Promise<boolean> {
     try {
-      await connection.query(insertMarkerAndCheck, [this.marker.value, this.own.value]);
+      const statement = insertMarkerAndCheck(madeAt(this.marker.obeysReadOnly));
+      await connection.query(statement, [this.marker.value, this.own.value]);
       return false;
     } catch (error) {
       if (errorKindOf(error) !== 'duplicate-key') throw error;

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { type BeforeApplicationShutdown, Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { type Config, CONFIG } from '../../config/config.js';
 import { LeaseGrace } from '../../core/lease-grace.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
@@ -16,7 +16,7 @@ const undecidedIntervalMs = 500;
  * fresh connection shows that the address has moved.
  */
 @Injectable()
-export class FollowPrimary implements Job, OnModuleInit {
+export class FollowPrimary implements Job, OnModuleInit, BeforeApplicationShutdown {
   readonly name = 'follow-primary';
   readonly intervalMs: number | null;
   private readonly databases: readonly Database[];
@@ -52,12 +52,28 @@ export class FollowPrimary implements Job, OnModuleInit {
     });
   }
 
+  /**
+   * Only a replica's memory knows its last commit. So a replica that is stopped while it waits for a change of server
+   * finishes that change, which stores the commit as missing. The wait ends after `changeAfterMs` at the latest.
+   */
+  async beforeApplicationShutdown(): Promise<void> {
+    try {
+      while (await this.primary.seesLoss())
+        await pause(undecidedIntervalMs).then(() => this.primary.follow());
+    } catch {
+      // Without a database, nothing can be stored.
+    }
+  }
+
   listenForWork(start: () => void): void {
-    this.primary.on('look', () => {
+    const afterLook = (): void => {
       clearTimeout(this.nextLook);
       if (this.primary.isUndecided) this.nextLook = setTimeout(start, undecidedIntervalMs).unref();
       if (this.primary.isPaused) for (const database of this.databases) this.checkForFence(database);
-    });
+    };
+    this.primary.on('look', afterLook);
+    // The check at the start may have found a missing commit.
+    afterLook();
   }
 
   async run(): Promise<void> {

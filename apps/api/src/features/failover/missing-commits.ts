@@ -3,74 +3,96 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { systemAuditContext } from '../../shared/caller.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAudit } from '../../store/access/audit-log.js';
+import { deleteMissingCommit, type MissingCommit } from '../../store/failover/missing-commits.js';
 import {
   type ConfirmedCommit,
   hasMarkerOf,
+  lockPrimary,
   readLostCommits,
+  readServerIdentity,
+  type ServerIdentity,
   storeLoss,
 } from '../../store/failover/primary-server.js';
-
-/** A confirmed commit that was missing on the new database server when the replica switched to that server. */
-export interface MissingCommit {
-  readonly commit: ConfirmedCommit;
-  readonly server: string;
-  /** When the replica switched servers, by the database's clock. */
-  readonly changedAtMs: number;
-}
 
 /** How long a missing commit may take to arrive. A promoted standby may still be applying what it has received. */
 const arrivalMs = 10_000;
 
-/**
- * Records a commit as lost, and returns the time from which commits are missing. Returns null if the commit has arrived
- * after all.
- */
-const recordLoss = async (
-  sql: Sql,
-  { commit, server, changedAtMs }: MissingCommit,
-): Promise<string | null> => {
-  if (await hasMarkerOf(sql, commit)) return null;
-  storeLoss(sql, commit, changedAtMs);
-  const since = isoTime((await readLostCommits(sql))?.sinceMs ?? commit.atMs);
+/** `since` is the time from which commits are lost. Null if this replica has decided nothing. */
+type Verdict = 'arrived' | { readonly since: string } | null;
+
+/** Deletes the row of a missing commit, and records the loss unless the commit has arrived. */
+const decide = async (sql: Sql, missing: MissingCommit, seen: ServerIdentity): Promise<Verdict> => {
+  // The connection is new, and the address may have moved since the check.
+  const { server, isWritable } = await readServerIdentity(sql);
+  if (server !== seen.server || !isWritable) return null;
+  lockPrimary(sql);
+  if (!(await deleteMissingCommit(sql, missing))) return null;
+  if (missing.hasArrived || (await hasMarkerOf(sql, missing))) return 'arrived';
+  storeLoss(sql, missing, missing.changedAtMs);
+  const since = isoTime((await readLostCommits(sql))?.sinceMs ?? missing.atMs);
   recordAudit(sql, systemAuditContext('database.lose-commits'), {
     target: { type: 'database', id: null },
     reason: 'The database lacks changes that Spool has confirmed.',
-    after: { server, since },
+    after: { server: seen.name, since },
   });
-  return since;
+  return { since };
 };
+
+interface AwaitedCommit extends MissingCommit {
+  /** By `performance.now()`. */
+  readonly dueAtMs: number;
+}
 
 /**
  * Reports a missing commit as lost if it does not reach the new server in time. The wait avoids a false alarm, which
- * could not be withdrawn: all replicas share one record of the loss.
+ * could not be withdrawn: all replicas share one record of the loss. The missing commits are stored, so any replica
+ * can decide, also after a restart.
  */
 export class MissingCommits {
-  private readonly dueAtMs = new Map<MissingCommit, number>();
+  private awaited: readonly AwaitedCommit[] = [];
 
   constructor(private readonly logger: Logger) {}
 
   get isEmpty(): boolean {
-    return this.dueAtMs.size === 0;
+    return this.awaited.length === 0;
   }
 
-  add(missing: MissingCommit): void {
-    this.dueAtMs.set(missing, performance.now() + arrivalMs);
+  /** Takes over the stored missing commits, as a check of the address has read them at the database's time `nowMs`. */
+  update(stored: readonly MissingCommit[], nowMs: number): void {
+    this.awaited = stored.map((missing) => {
+      const known = this.awaited.find(({ marker }) => marker.equals(missing.marker));
+      const waitMs = Math.min(arrivalMs, missing.changedAtMs + arrivalMs - nowMs);
+      return {
+        ...missing,
+        // An arrival is remembered, because the marker of an old commit is soon pruned.
+        hasArrived: missing.hasArrived || known?.hasArrived === true,
+        dueAtMs: known?.dueAtMs ?? performance.now() + waitMs,
+      };
+    });
+  }
+
+  /** Begins the wait for a commit that this replica has just stored as missing. */
+  add(commit: ConfirmedCommit, { name, nowMs }: ServerIdentity): void {
+    this.update([...this.awaited, { ...commit, changedAtMs: nowMs, hasArrived: false }], nowMs);
     this.logger.warn(
-      { server: missing.server, committedAt: isoTime(missing.commit.atMs), waitMs: arrivalMs },
+      { server: name, committedAt: isoTime(commit.atMs), waitMs: arrivalMs },
       'the database lacks a commit that Spool confirmed; Spool reports a loss unless the commit arrives',
     );
   }
 
   async reportDue(
-    write: (work: (sql: Sql) => Promise<string | null>) => Promise<string | null>,
+    seen: ServerIdentity,
+    write: (work: (sql: Sql) => Promise<Verdict>) => Promise<Verdict>,
   ): Promise<void> {
-    for (const [missing, dueAtMs] of this.dueAtMs) {
-      if (performance.now() < dueAtMs) continue;
-      const since = await write((sql) => recordLoss(sql, missing));
-      this.dueAtMs.delete(missing);
-      const { server } = missing;
-      if (since === null) this.logger.info({ server }, 'the missing commit has arrived');
-      else this.logger.error({ server, since }, 'the database has lost commits that Spool confirmed');
+    for (const missing of this.awaited) {
+      if (!missing.hasArrived && performance.now() < missing.dueAtMs) continue;
+      const verdict = await write((sql) => decide(sql, missing, seen));
+      if (verdict === 'arrived') this.logger.info({ server: seen.name }, 'the missing commit has arrived');
+      else if (verdict !== null)
+        this.logger.error(
+          { server: seen.name, ...verdict },
+          'the database has lost commits that Spool confirmed',
+        );
     }
   }
 }

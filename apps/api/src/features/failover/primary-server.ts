@@ -9,11 +9,12 @@ import {
 import type { Logger } from 'pino';
 import type { CommitWatch } from '../../database/commit-watch.js';
 import { type DatabaseServer, withPlainConnection } from '../../database/data-source.js';
-import { isServerError, ServerReadOnly } from '../../database/database-error.js';
+import { isSignOfLife, ServerReadOnly } from '../../database/database-error.js';
 import { withDatabase } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { Access, GateEvent, ServerGate, WriteRefusal } from '../../database/server-gate.js';
 import type { ServerType } from '../../database/server/settings.js';
+import { type MissingCommit, readMissingCommits } from '../../store/failover/missing-commits.js';
 import {
   type ConfirmedCommit,
   onPathOfWrites,
@@ -32,6 +33,11 @@ export interface PrimarySettings {
   readonly isPrivate: boolean;
   readonly commits: CommitWatch;
   readonly logger: Logger;
+}
+
+/** What a fresh connection finds at the database's address. */
+interface Sighting extends ServerFacts {
+  readonly missing: readonly MissingCommit[];
 }
 
 /**
@@ -79,7 +85,10 @@ export class PrimaryServer implements ServerGate {
   constructor(private readonly settings: PrimarySettings) {
     this.refusals = new WriteRefusals(settings.logger);
     this.missing = new MissingCommits(settings.logger);
-    settings.commits.guardWith(async (sql) => this.isChanging || (await this.isOwn(sql)));
+    settings.commits.guardWith(
+      async (sql) =>
+        this.isChanging || ((await this.isOwn(sql)) && !(this.obeysReadOnly && this.isOwnReadOnly)),
+    );
   }
 
   get isPaused(): boolean {
@@ -88,6 +97,10 @@ export class PrimaryServer implements ServerGate {
 
   get refusal(): WriteRefusal | null {
     return this.refusals.current;
+  }
+
+  get obeysReadOnly(): boolean {
+    return this.isFollowed && !this.settings.isPrivate;
   }
 
   /**
@@ -167,6 +180,16 @@ export class PrimaryServer implements ServerGate {
     return this.following;
   }
 
+  /**
+   * Whether the address leads to a new server that lacks a commit of this replica. The address is checked only if the
+   * replica's own server is out of reach.
+   */
+  async seesLoss(): Promise<boolean> {
+    if (this.missedSinceMs === null || this.lastUserCommit === null) return false;
+    const seen = await this.readAddress(this.lastUserCommit);
+    return seen.lacksCommit && standingOf(this.own, seen) === 'new';
+  }
+
   private emit(event: GateEvent): void {
     for (const listener of this.listeners[event]) listener();
   }
@@ -192,19 +215,18 @@ export class PrimaryServer implements ServerGate {
     return this.settings.isPrivate ? { ...seen, server: seen.stored?.server ?? seen.server } : seen;
   }
 
-  private async readAddress(): Promise<ServerFacts> {
+  /** The last commit is taken before the read, because one made during the read could wrongly appear to be missing. */
+  private async readAddress(lastCommit = this.lastCommit): Promise<Sighting> {
     const { server, type } = this.settings;
     const startedAtMs = performance.now();
-    // The read checks whether the server has our last commit. Capture that commit first, because one made during the
-    // read could wrongly appear to be missing.
-    const { lastCommit } = this;
     try {
-      return await withPlainConnection(server, lookTimeoutMs, (rows) =>
-        this.readFacts({ rows, serverKind: type.kind }, lastCommit),
-      );
+      return await withPlainConnection(server, lookTimeoutMs, async (rows) => {
+        const seen = await this.readFacts({ rows, serverKind: type.kind }, lastCommit);
+        return { ...seen, missing: seen.hasMissingCommits ? await readMissingCommits({ rows }) : [] };
+      });
     } catch (error) {
       // An error sent by the server, such as a locked table or an account limit, does not mean that the server is gone.
-      if (!isServerError(error)) this.missedSinceMs ??= startedAtMs;
+      if (!isSignOfLife(error)) this.missedSinceMs ??= startedAtMs;
       throw error;
     }
   }
@@ -219,7 +241,9 @@ export class PrimaryServer implements ServerGate {
     if (standing === 'current') this.confirm(seen);
     else if (this.decide(seen, standing, nowMs) === 'change') await this.change(seen);
     if (seen.server === this.own?.server) this.clockOffsetMs = seen.nowMs - nowMs;
-    if (standing === 'current' && seen.isWritable) await this.missing.reportDue((work) => this.write(work));
+    if (standing !== 'current') return;
+    this.missing.update(seen.missing, seen.nowMs);
+    if (seen.isWritable) await this.missing.reportDue(seen, (work) => this.write(work));
   }
 
   private confirm({ isWritable }: ServerFacts): void {
@@ -284,7 +308,7 @@ export class PrimaryServer implements ServerGate {
     );
   }
 
-  private async change(seen: ServerFacts): Promise<void> {
+  private async change(seen: Sighting): Promise<void> {
     this.leave(seen);
     this.isChanging = true;
     const { primary, previousName, missing } = await this.record(seen).finally(
@@ -301,7 +325,8 @@ export class PrimaryServer implements ServerGate {
         { from: previousName, to: primary.name, term: primary.term },
         'the database server has changed',
       );
-    if (missing !== null) this.missing.add(missing);
+    this.missing.update(seen.missing, seen.nowMs);
+    if (missing !== null) this.missing.add(missing, seen);
     this.confirm(seen);
   }
 }

@@ -3,6 +3,7 @@ import { DatabaseUnavailable } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { systemAuditContext } from '../../shared/caller.js';
 import { recordAudit } from '../../store/access/audit-log.js';
+import { storeMissingCommit } from '../../store/failover/missing-commits.js';
 import {
   type ConfirmedCommit,
   lacksCommit,
@@ -11,7 +12,6 @@ import {
   storePrimary,
 } from '../../store/failover/primary-server.js';
 import { raiseIds } from '../../store/failover/raise-ids.js';
-import type { MissingCommit } from './missing-commits.js';
 
 /** The server that this replica writes to. */
 export interface OwnPrimary extends Primary {
@@ -39,7 +39,7 @@ export interface RecordedChange {
   /** The name of the server that Spool wrote to before. Null if the replica is starting and the server is unchanged. */
   readonly previousName: string | null;
   /** The replica's last commit of user data, if the new server lacks that commit. Otherwise null. */
-  readonly missing: MissingCommit | null;
+  readonly missing: ConfirmedCommit | null;
 }
 
 /**
@@ -64,7 +64,7 @@ export const recordChange = async (sql: Sql, departure: Departure): Promise<Reco
     });
   }
   if (kind !== 'join') storePrimary(sql, primary, seen.name, firstId);
-  const isMissing = commit !== null && (await lacksCommit(sql, commit));
-  const missing = isMissing ? { commit, server: seen.name, changedAtMs: seen.nowMs } : null;
+  const missing = commit !== null && (await lacksCommit(sql, commit)) ? commit : null;
+  if (missing !== null) storeMissingCommit(sql, missing, seen.nowMs);
   return { primary: { ...primary, name: seen.name, firstId }, previousName, missing };
 };

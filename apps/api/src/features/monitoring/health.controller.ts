@@ -37,8 +37,9 @@ const reportOf = ({ missing, newer, isTooNew }: Schema): ReadinessReport => {
 /** Why the database cannot be used. The readiness check is public, so the text contains no names or values. */
 const reasonOf = (error: unknown): string => {
   const cause = error instanceof SpoolError ? error.cause : error;
-  const kind = errorKindOf(cause);
-  switch (kind) {
+  const limit = adviceOnAccountLimit(cause);
+  if (limit !== null) return limit;
+  switch (errorKindOf(cause)) {
     case 'refused':
       return adviceOn(cause);
     case 'read-only':
@@ -46,7 +47,7 @@ const reasonOf = (error: unknown): string => {
     case 'cannot-write':
       return 'cannot write; its disk may be full';
     default:
-      return adviceOnAccountLimit(cause) ?? 'cannot be reached';
+      return 'cannot be reached';
   }
 };
 

@@ -26,18 +26,21 @@ export interface ServerFacts extends SeenServer, ServerIdentity {
    * `raise-ids.ts`).
    */
   readonly firstId: bigint;
+  /** Whether `missing_commits` has a row. */
+  readonly hasMissingCommits: boolean;
 }
 
 type Reader = Pick<Sql, 'rows' | 'serverKind'>;
 
 /** SQL that converts a time to epoch milliseconds. It avoids the session's time zone, which may not be set yet. */
-const msOf = (time: string): string => `TIMESTAMPDIFF(MICROSECOND, '1970-01-01', ${time}) DIV 1000`;
+export const msOf = (time: string): string => `TIMESTAMPDIFF(MICROSECOND, '1970-01-01', ${time}) DIV 1000`;
 
 const selectIdentity = ({ serverKind }: Reader): string => `
   SELECT ${traitsOf[serverKind].identity} AS server, CONCAT(@@hostname, ':', @@port) AS name,
     CONCAT(@@read_only, ' ', @@innodb_read_only) AS read_only, ${msOf('UTC_TIMESTAMP(3)')} AS now_ms`;
 const markerColumns = `(SELECT COUNT(*) FROM transaction_marks WHERE mark = ?) AS markers,
     (SELECT ${msOf('MAX(made_at)')} FROM transaction_marks) AS newest_marker_ms`;
+const missingColumn = '(SELECT MIN(mark) FROM missing_commits) AS missing_mark';
 const selectStored =
   'SELECT server, name, term, CONCAT(first_id) AS first_id FROM primary_server WHERE id = 1';
 /**
@@ -59,6 +62,10 @@ interface IdentityRow {
 interface MarkerRow {
   readonly markers: Amount;
   readonly newest_marker_ms: Amount | null;
+}
+
+interface FactsRow extends IdentityRow, MarkerRow {
+  readonly missing_mark: Buffer | null;
 }
 
 interface StoredRow {
@@ -108,9 +115,9 @@ export const readServerIdentity = async (sql: Reader): Promise<ServerIdentity> =
  * turn of the event loop, so that they can share a packet with the session's setup.
  */
 export const readServerFacts = async (sql: Reader, commit: ConfirmedCommit | null): Promise<ServerFacts> => {
-  const statement = `${selectIdentity(sql)}, ${markerColumns}`;
+  const statement = `${selectIdentity(sql)}, ${markerColumns}, ${missingColumn}`;
   const [[identity, row], [stored]] = await Promise.all([
-    describe(sql, sql.rows<IdentityRow & MarkerRow>(statement, [commit?.marker ?? null])),
+    describe(sql, sql.rows<FactsRow>(statement, [commit?.marker ?? null])),
     sql.rows<StoredRow>(selectStored),
   ]);
   return {
@@ -119,6 +126,7 @@ export const readServerFacts = async (sql: Reader, commit: ConfirmedCommit | nul
     storedName: stored?.name ?? null,
     lacksCommit: commit !== null && isLost(commit, row),
     firstId: BigInt(stored?.first_id ?? 0),
+    hasMissingCommits: row.missing_mark !== null,
     ...identity,
   };
 };
