@@ -7,7 +7,8 @@ import { admit, type QueueRoom } from './rooms.js';
 
 const front = { lanes: 10, entries: 20 } as const;
 const step = { lanes: 20, entries: 4_000 } as const;
-const shortestPauseMs = 300;
+/** The pause after a scan has an upper bound for each step, so that a busy machine does not stretch it to seconds. */
+const pauseMs = { least: 300, mostPerStep: 300 } as const;
 
 const cursorOf = ({ limitKey }: { readonly limitKey: string }): LaneCursor => ({
   limitKey,
@@ -18,12 +19,12 @@ const mainLane = cursorOf({ limitKey: '' });
 /**
  * Finds out which kinds of task are ready in a queue whose limits are full, without a lock. Task types are not indexed,
  * so each call reads only a little: the front of the queue, where urgent tasks arrive, and the next step of a scan
- * through all lanes. A pause follows each scan, so that scanning takes at most 5% of the time.
+ * through all lanes. A pause follows each scan, so that scanning takes about 5% of the time.
  */
 export class TurnSearch {
   /** The lanes that the current scan has not finished. */
   private lanes: LaneCursor[] = [];
-  private spentMs = 0;
+  private restMs = 0;
   private nextAtMs = 0;
 
   /** Returns the kinds in queue order. With `needsScan` false, the callers need no task from further back. */
@@ -43,12 +44,12 @@ export class TurnSearch {
     if (!needsScan) this.lanes = [];
     else if (this.lanes.length === 0 && startedAtMs >= this.nextAtMs) {
       this.lanes = await firstLanes(lanesPerPage.later);
-      this.spentMs = 0;
+      this.restMs = 0;
     }
     if (this.lanes.length > 0) {
       found.push(...(await this.scan(sql, queueRoom)));
-      this.spentMs += performance.now() - startedAtMs;
-      this.nextAtMs = performance.now() + Math.max(shortestPauseMs, pauseFactor * this.spentMs);
+      this.restMs += Math.min(pauseMs.mostPerStep, pauseFactor * (performance.now() - startedAtMs));
+      this.nextAtMs = performance.now() + Math.max(pauseMs.least, this.restMs);
     }
     return found.sort((left, right) => left.rank - right.rank);
   }
