@@ -78,6 +78,13 @@ describe('L9: callers that get a task', () => {
     expect(turns.stored).toMatchObject({ notes: others, turns: [entry(mail, { untilMs: nowMs + turnMs })] });
   });
 
+  it('get no turn if they have left another slot free', () => {
+    const { turns } = roomOf({ maxInProgress: 2 }, { notes: [entry(mail), entry(report)] });
+    turns.yieldTo(report, [task(), task()]);
+    turns.noteTaken(report, [task()]);
+    expect(turns.stored.turns).toEqual([]);
+  });
+
   it('go to the back of the line in their turn, with the priority of what they got', () => {
     const stored = {
       notes: [entry(mail, { priority: 0 }), entry(report)],

@@ -204,7 +204,9 @@ export class Turns {
     const started = [...filled].flatMap(([limitKey, last]): Entry[] => {
       const types = own.find((note) => concerns(note, limitKey))?.types;
       const priority = priorityOf(last);
-      if (types === undefined || this.isInTurn(types, limitKey, priority)) return [];
+      // Callers that have just yielded must not get a turn, or their next claim would take the room that they have left.
+      const hasYielded = this.room.leftFree.has(limitKey);
+      if (types === undefined || hasYielded || this.isInTurn(types, limitKey, priority)) return [];
       const inLine = new Set(this.notes.filter((note) => concerns(note, limitKey)).map((note) => note.types));
       const untilMs = this.room.nowMs + Math.min(turnMs.longest, Math.floor(turnMs.roundMs / inLine.size));
       return [{ types, limitKey, priority, untilMs }];
