@@ -194,16 +194,21 @@ const lockFiltered = async (locks: LockedPages, filter: ScanFilter): Promise<End
 };
 
 const scanAndLock = async (locks: LockedPages, scan: TypeScan): Promise<End> => {
-  const { reader, queue } = locks.selection;
+  const { transaction, reader, queue } = locks.selection;
   const { filter } = scan;
   let after = scan.position;
   // Try to lock the first page directly. Most filters accept every type in their queue, so that is usually enough.
-  if (after === firstPosition && locks.tasks.size === 0 && reader.locksAsItReads(queue.id)) {
+  if (
+    after === firstPosition &&
+    scan.depth === 0 &&
+    locks.tasks.size === 0 &&
+    reader.locksAsItReads(queue.id)
+  ) {
     const next = await locks.lockPage(after, locks.missing, filter);
     if (typeof next === 'string') return next;
     if (locks.tasks.size > 0) after = next;
   }
-  let entries = Math.max(locks.missing, stepEntries.first);
+  let entries = Math.max(locks.missing, stepEntries.first, scan.depth);
   // Stop after `mostPassed` tasks only if the next claim can resume from here. It cannot if the cached `scan.position`
   // is stuck at a task that another transaction has locked. Stopping then would make every scan cover the same range.
   for (let passed = 0; passed < mostPassed || scan.position !== after;) {
@@ -212,6 +217,12 @@ const scanAndLock = async (locks: LockedPages, scan: TypeScan): Promise<End> => 
     locks.spend(entries);
     const { found, end } = await reader.searchStep({ queueId: queue.id, after, entries, filter, limit });
     if (found.length > 0) {
+      if (passed > 0 && passed <= exactTasks && locks.tasks.size === 0)
+        transaction.cache.typeScans.noteDepth(
+          scan,
+          Math.min(passed + entries, stepEntries.most),
+          performance.now(),
+        );
       const last = await locks.lockEntries(found);
       if (last === null) return 'stopped';
       if (last !== found.at(-1) || found.length === limit) {

@@ -73,12 +73,15 @@ export const exactTasks = 1_000;
 /** After a scan, the next full scan waits for this multiple of the time that the scan took. */
 export const pauseFactor = 20;
 const maxKept = 200;
+const depthKeptMs = 1_000;
 
 /** A scan through a queue's ready index that skips the tasks that do not match a filter. */
 export class TypeScan {
   /** How far the scan has got. No ready task up to this position matches the filter. */
   position = firstPosition;
   passedTasks = 0;
+  /** How many entries a recent scan had to read in order to find its first task, or 0 if that is not known. */
+  depth = 0;
   spentMs = 0;
   /** When the cached position expires. Infinity until the scan finds a task or reaches the end of the queue. */
   validUntilMs = Infinity;
@@ -113,6 +116,11 @@ export class TypeScan {
  */
 export class TypeScans {
   private readonly kept = new Map<string, TypeScan>();
+  /**
+   * The depths of scans that were too short to be cached. A type that takes turns with a backlog ahead of it makes such
+   * a scan in every claim, which needs several round trips unless its first page is large enough.
+   */
+  private readonly depths = new Map<string, { readonly depth: number; readonly untilMs: number }>();
   /** Maps each running scan to the lowest rank among the matching tasks that became eligible since it began. */
   private readonly running = new Map<TypeScan, number>();
 
@@ -121,8 +129,15 @@ export class TypeScans {
     const known = this.kept.get(keyOf(queueId, filter));
     const isValid = known !== undefined && nowMs < known.validUntilMs;
     const scan = isValid ? known.resumed() : new TypeScan(queueId, filter);
+    const recent = isValid ? undefined : this.depths.get(keyOf(queueId, filter));
+    scan.depth = recent !== undefined && nowMs < recent.untilMs ? recent.depth : 0;
     this.running.set(scan, Infinity);
     return scan;
+  }
+
+  noteDepth({ queueId, filter }: TypeScan, depth: number, nowMs: number): void {
+    if (this.depths.size >= maxKept) this.depths.clear();
+    this.depths.set(keyOf(queueId, filter), { depth, untilMs: nowMs + depthKeptMs });
   }
 
   /** Ends a scan, and caches its position if it was long. `isFinished` means it found a task or reached the end. */
