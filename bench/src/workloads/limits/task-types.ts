@@ -11,7 +11,8 @@
  *
  * In `taking-turns`, two types have the same priority and one worker each. With `apart`, the workers call different
  * replicas. First, five tasks of the idle worker arrive one after the other behind 1,000 `bulk` tasks. Then the rate of
- * two busy types is compared with the rate of one.
+ * two busy types is compared with the rate of two workers of one type. With `mixed`, their tasks alternate in the queue. With `behind`, every
+ * claim of the second type has to read past the 1,000 tasks.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import { median, ratioReading, type Reading, secondsText, sized, tasksText } from '../../readings.js';
@@ -165,15 +166,16 @@ export const otherTypes: Workload<SpoolSide> = {
 const turnLimitNames = ['one-slot', 'five-slots', 'key-slots', 'rate'] as const;
 const mail = { limitKey: 'customer', type: 'mail' };
 const turnTaskMs = 20;
+const orders = ['mixed', 'behind'] as const;
 
 const takeTurns = async (
   side: SpoolSide,
   limit: (typeof turnLimitNames)[number],
-  place: (typeof placeNames)[number],
+  { place, isMixed }: { readonly place: (typeof placeNames)[number]; readonly isMixed: boolean },
   turnMs: number,
 ): Promise<WorkloadRun> => {
   const create = (name: string) =>
-    MeasuredQueue.create(side, `${limit}-${place}-${name}`, { limits: limitsOf[limit] });
+    MeasuredQueue.create(side, `${limit}-${place}-${isMixed}-${name}`, { limits: limitsOf[limit] });
   const [alone, beside] = [await create('alone'), await create('beside')];
   const bulkWorker = { replica: 0, concurrency: 8, type: bulk.type, handlerMs: turnTaskMs };
   const mailWorker = { ...bulkWorker, replica: place === 'apart' ? 1 : 0, type: mail.type };
@@ -189,31 +191,42 @@ const takeTurns = async (
     }
   });
   const most = Math.max(1_000, (5 * turnMs) / turnTaskMs);
-  await beside.enqueue(3 * most, () => mail);
+  const planOf = (index: number) => (index % 2 === 0 ? bulk : mail);
+  const busy = isMixed ? await create('mixed') : beside;
+  if (!isMixed) await beside.enqueue(3 * most, () => mail);
   const turnOf = (queue: MeasuredQueue, workers: readonly WorkerPlan[]) => async () => {
-    await queue.topUp(most, () => bulk);
+    await queue.topUp(most, queue === busy && isMixed ? planOf : () => bulk);
     return await queue.rateWith(workers, turnMs);
   };
   const readings: Reading[] = [
     { metric: 'median wait', unit: 'ms', value: median(waitsMs) },
     { metric: 'longest wait', unit: 'ms', value: Math.max(...waitsMs) },
-    ...(await compareRates(turnOf(alone, [bulkWorker]), turnOf(beside, [bulkWorker, mailWorker]))),
+    ...(await compareRates(
+      turnOf(alone, [bulkWorker, { ...mailWorker, type: bulk.type }]),
+      turnOf(busy, [bulkWorker, mailWorker]),
+    )),
   ];
   return {
     readings: sized(secondsText(turnMs / 1_000), readings),
-    violations: [...alone.violations, ...beside.violations],
+    violations: [...new Set([alone, beside, busy])].flatMap(({ violations }) => violations),
   };
 };
 
 export const takingTurns: Workload<SpoolSide> = {
   question:
     'How long does a task wait behind a backlog of another type, and what do turns cost two busy types?',
-  variants: [...turnLimitNames, ...placeNames],
+  variants: [...turnLimitNames, ...placeNames, ...orders],
   async run(side, size, _endpoint, choice) {
     const runs: Record<string, WorkloadRun> = {};
     for (const limit of chosenOf(turnLimitNames, choice))
       for (const place of chosenOf(placeNames, choice))
-        runs[`${limit}, ${place}`] = await takeTurns(side, limit, place, durationMsOf(2_000, size, choice));
+        for (const order of chosenOf(orders, choice))
+          runs[`${limit}, ${place}, ${order}`] = await takeTurns(
+            side,
+            limit,
+            { place, isMixed: order === 'mixed' },
+            durationMsOf(2_000, size, choice),
+          );
     return sideBySide(runs);
   },
 };
