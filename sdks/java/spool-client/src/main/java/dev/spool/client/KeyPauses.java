@@ -15,6 +15,9 @@ import java.util.concurrent.CompletableFuture;
 final class KeyPauses {
   private static final int MAX_REASON = 500;
 
+  /** Also for a repeat, because other workers run the tasks of the key until the pause arrives. */
+  private static final long CALL_MS = 10_000;
+
   /** The requests up to this one may have leased tasks of the key before the pause took effect. */
   private record Pause(long lastRequest, long until) {}
 
@@ -90,12 +93,11 @@ final class KeyPauses {
       return;
     }
     String id = call.lease().id;
-    long timeoutMs = call.repeats().timeoutMs();
     Loop.call(
         () ->
             transport.send(
                 transport.post("tasks/" + id + "/pause-limit-key", call.body()),
-                timeoutMs,
+                CALL_MS,
                 response -> {
                   Checks.require(
                       response.string("id").equals(id) && response.string("status").equals("ok"),
