@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { QueueLimits } from '../src/room.js';
 import { type Run, type Scenario, simulate } from './turn-simulation.js';
 

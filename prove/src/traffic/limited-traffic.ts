@@ -17,7 +17,7 @@ const queues = { slots, rates };
 type QueueName = keyof typeof queues;
 const queueNames = ['slots', 'rates'] as const;
 const limitKeys = ['a', 'a', 'b', 'c', 'd', undefined];
-const types = ['report', 'mail', 'invoice'];
+const types = ['report', 'mail', 'invoice'] as const;
 /** Each type has a worker, so that they take turns (L9). One more worker takes every type. */
 const workersPerQueue = types.length + 1;
 const backlog = 40;
