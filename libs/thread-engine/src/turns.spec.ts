@@ -78,6 +78,18 @@ describe('L9: callers that get a task', () => {
     expect(turns.stored).toMatchObject({ notes: others, turns: [entry(mail, { untilMs: nowMs + turnMs })] });
   });
 
+  it('restore the shortened notes that are next in line, but no note that is being kept room for', () => {
+    const ending = (types, more = {}) => entry(types, { untilMs: nowMs + 500, ...more });
+    const after = (notes) => {
+      const { turns } = roomOf(oneSlot, { notes });
+      turns.noteTaken(mail, [task()]);
+      return turns.needsNote(report);
+    };
+    expect(after([ending(mail), ending(report)])).toBe(false);
+    expect(after([ending(report), ending(mail)])).toBe(true);
+    expect(after([ending(mail, { priority: 0 }), ending(report)])).toBe(true);
+  });
+
   it('get no turn if they have left another slot free', () => {
     const { turns } = roomOf({ maxInProgress: 2 }, { notes: [entry(mail), entry(report)] });
     turns.yieldTo(report, [task(), task()]);

@@ -113,6 +113,11 @@ export class Turns {
     return this.notes.some((note) => note.types === types);
   }
 
+  /** Whether these callers have no note, or only notes that are about to end. */
+  needsNote(types: number): boolean {
+    return this.notes.every((note) => note.types !== types || this.isEnding(note));
+  }
+
   /** Whether these callers have a note for a task that could start now. */
   hasUsable(types: number): boolean {
     return this.lineOf(wholeQueue).some((note) => note.types === types);
@@ -127,8 +132,7 @@ export class Turns {
       const own = this.notes.filter((note) => note.types === types);
       const present = this.state.notes.find((note) => note.types === types && note.limitKey === limitKey);
       const note = { types, limitKey, priority, untilMs: room.nowMs + noteMs };
-      if (present !== undefined && present.untilMs > room.nowMs + keptFreeMs && present.priority <= priority)
-        continue;
+      if (present !== undefined && !this.isEnding(present) && present.priority <= priority) continue;
       const isCrowded = own.length >= maxNotes.ofTypes && own.some((other) => other.priority <= priority);
       if (present !== undefined) this.changeNotes((other) => (other === present ? note : other));
       else if (!isCrowded && this.state.notes.length < maxNotes.ofQueue)
@@ -185,6 +189,7 @@ export class Turns {
     const own = this.notes.filter((note) => note.types === types);
     if (own.length === 0) return;
     const filled = this.room.lastAllowed(tasks);
+    for (const limitKey of filled.keys()) this.restoreLine(types, limitKey);
     const startsTurn = this.startTurns(own, filled);
     const keys = new Set([wholeQueue, ...tasks.map(({ limitKey }) => limitKey)]);
     const served = own.filter(({ limitKey }) => keys.has(limitKey));
@@ -198,6 +203,22 @@ export class Turns {
     ];
     const staying = this.state.notes.filter((note) => !served.includes(note) && !moved.includes(note));
     this.setNotes([...staying, ...moved]);
+  }
+
+  /** Undoes the shortening of a line when its first note is served, so that the next note is still there in its turn. */
+  private restoreLine(types: number, limitKey: string): void {
+    const [first, ...behind] = this.lineOf(limitKey);
+    if (first?.types !== types) return;
+    const shortened = behind.filter(
+      (note) => note.types !== types && note.priority === first.priority && this.isEnding(note),
+    );
+    this.changeNotes((note) =>
+      shortened.includes(note) ? { ...note, untilMs: this.room.nowMs + noteMs } : note,
+    );
+  }
+
+  private isEnding({ untilMs }: Entry): boolean {
+    return untilMs <= this.room.nowMs + keptFreeMs;
   }
 
   private startTurns(own: readonly Entry[], filled: ReadonlyMap<string, ClaimedTask>): boolean {

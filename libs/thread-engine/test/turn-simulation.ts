@@ -54,6 +54,7 @@ export interface Run extends Task {
 const tickMs = 5;
 const pollEveryMs = 50;
 const searchedPerMs = 80;
+const scanPauseMs = 150;
 
 const digestOf = ({ type }: SimulatedWorker): number => type?.charCodeAt(0) ?? 0;
 const takes = (worker: SimulatedWorker, task: Task): boolean => (worker.type ?? task.type) === task.type;
@@ -166,12 +167,14 @@ class Simulation {
 
   private look(room: Room, worker: SimulatedWorker, isWaiting: boolean): void {
     const [{ turns }, types] = [room, digestOf(worker)];
-    const sinceMs = this.searchesSinceMs.get(worker) ?? this.nowMs;
+    // A scan past the front runs only for callers that lack a note, and begins after a pause.
+    const needsScan = isWaiting && turns.needsNote(types);
+    const sinceMs = (needsScan ? this.searchesSinceMs.get(worker) : undefined) ?? this.nowMs + scanPauseMs;
     this.searchesSinceMs.set(worker, sinceMs);
     if (!isWaiting) turns.withdraw(types);
     else if (turns.hasUsable(types)) this.claimsAtMs.set(worker, 0);
     else if (turns.hasRival(types)) {
-      const seen = this.ready.slice(0, 100 + (this.nowMs - sinceMs) * searchedPerMs);
+      const seen = this.ready.slice(0, 20 + Math.max(0, this.nowMs - sinceMs) * searchedPerMs);
       const found = seen.filter((task) => takes(worker, task));
       turns.note(types, [
         ...new Map(found.map((task) => [`${task.limitKey} ${task.priority}`, task])).values(),

@@ -149,3 +149,17 @@ describe('L9, in a simulation of three replicas', () => {
       expect(longestWaitMs(afterwards, 'a', drawn.atMs, 4_000)).toBeLessThanOrEqual(1_200 + drawn.taskMs);
     }));
 });
+
+it('L9: three types with slow tasks behind each other are served in strict rotation', () =>
+  forAll((drawn) => {
+    const slow = { ...drawn, limits: { maxInProgress: 1 }, taskMs: 950 + drawn.taskMs };
+    const runs = simulate({
+      ...scenarioOf(slow, ['a', 'b', 'c'], [backlog('b'), backlog('c')]),
+      untilMs: 15_000,
+    });
+    const turns = runs
+      .filter(({ type, startMs }, index) => startMs > 2_000 && type !== runs[index - 1]?.type)
+      .map(({ type }) => type);
+    expect(turns.length).toBeGreaterThan(9);
+    expect(turns.slice(3)).toEqual(turns.slice(0, -3));
+  }));

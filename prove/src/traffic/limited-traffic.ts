@@ -117,7 +117,7 @@ export class LimitedTraffic {
       return {
         marker,
         threadId,
-        type: this.random.pick(types),
+        type: this.random.pick(types) ?? types[0],
         priority: this.random.between(4, 6),
         ...(limitKey === undefined ? {} : { limitKey }),
       };

@@ -86,7 +86,7 @@ export class TurnNotes {
   private async search({ search, longPolls }: FullQueue, { queue, room }: BlockedCallers): Promise<void> {
     for (const callers of longPolls) if (callers.length === 0) longPolls.delete(callers);
     const needsScan =
-      room.dependsOnKeys || [...longPolls].some(({ types }) => !room.turns.hasNote(digestOf(types)));
+      room.dependsOnKeys || [...longPolls].some(({ types }) => room.turns.needsNote(digestOf(types)));
     await this.database.read(async (sql) => {
       const queueRoom = { reader: new ReadyReader(sql), queue, room };
       const kinds = await search.next(sql, queueRoom, needsScan);
