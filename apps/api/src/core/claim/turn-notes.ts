@@ -78,7 +78,8 @@ export class TurnNotes {
       this.pending.delete(full);
       const startedAtMs = performance.now();
       await this.search(full, blocked).catch(() => undefined);
-      if (this.pending.size > 0) await pause(restFactor * (performance.now() - startedAtMs));
+      if (this.pending.size > 0)
+        await pause(restFactor * (performance.now() - startedAtMs), undefined, { ref: false });
     }
     this.isSearching = false;
   }
