@@ -89,8 +89,8 @@ export const featureControls: readonly Control[] = [
     workload: 'limits',
   },
   {
-    name: 'the claims of a limited queue do not take turns',
-    layers: wrongApi('core/claim/claim.js', 'lockLimits(sql, awaited);', ''),
+    name: 'the claims of a limited queue do not wait for each other',
+    layers: wrongApi('core/claim/lock-rooms.js', 'lockLimits(sql, awaited);', ''),
     reason: /^L[12]: /,
     trouble: 'none',
     workload: 'limits',
@@ -139,8 +139,8 @@ export const featureControls: readonly Control[] = [
     name: 'a purge takes what arrived later',
     layers: wrongApi(
       'features/operations/operation-steps.js',
-      'const pending = await readPending(transaction.sql, operation.id, limit);',
-      `const covered = await readPending(transaction.sql, operation.id, limit);
+      'const pending = await readNextTasks(transaction.sql, operation, limit);',
+      `const covered = await readNextTasks(transaction.sql, operation, limit);
       const newest = await transaction.sql.rows('SELECT id FROM tasks ORDER BY id DESC LIMIT ?', [limit]);
       const pending = covered.map((task, index) => ({ ...task, taskId: newest[index]?.id ?? task.taskId }));`,
     ),
