@@ -178,9 +178,11 @@ describe('L1: the slots of a queue', () => {
   it('are not kept by exchanges from a waiting worker of another type', async () => {
     const queue = await makeQueue({ limits: { maxInProgress: 1 } });
     await here.enqueueBatch(queue, [{ type: 'mail' }, { type: 'bill' }, { type: 'mail' }]);
-    const { id, leaseToken } = await here.takeOne(queue);
+    const { id, leaseToken } = await here.takeOne(queue, { types: ['mail'] });
     const waiting = here.takeOne(queue, { waitMs: 30_000 });
-    await untilWaiting(spool, queue, 1);
+    const noted =
+      "rate_buckets b JOIN queues q ON q.id = b.queue_id WHERE q.name = ? AND JSON_LENGTH(b.turns, '$.notes') > 0";
+    await until('the note of the waiting worker', async () => (await countRows(spool, noted, [queue])) > 0);
     const { tasks } = await here.exchange(queue, {
       complete: [{ id, leaseToken }],
       dequeue: { workerId: 'w', types: ['mail'] },
