@@ -23,6 +23,7 @@ import { countQueues } from '../../../src/store/queues/counters.js';
 import { walkEligible } from '../../../src/store/monitoring/installation-numbers.js';
 import { findQueue } from '../../../src/store/queues/queues.js';
 import { searchTasks } from '../../../src/store/search/task-search.js';
+import { untilNotes } from '../../support/turn-notes.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 
@@ -180,9 +181,7 @@ describe('L1: the slots of a queue', () => {
     await here.enqueueBatch(queue, [{ type: 'mail' }, { type: 'bill' }, { type: 'mail' }]);
     const { id, leaseToken } = await here.takeOne(queue, { types: ['mail'] });
     const waiting = here.takeOne(queue, { waitMs: 30_000 });
-    const noted =
-      "rate_buckets b JOIN queues q ON q.id = b.queue_id WHERE q.name = ? AND JSON_LENGTH(b.turns, '$.notes') > 0";
-    await until('the note of the waiting worker', async () => (await countRows(spool, noted, [queue])) > 0);
+    await untilNotes(spool, queue);
     const { tasks } = await here.exchange(queue, {
       complete: [{ id, leaseToken }],
       dequeue: { workerId: 'w', types: ['mail'] },

@@ -1,12 +1,13 @@
 // @slow It waits for polls, and for the note of a dead replica to end.
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
-import { byHand, countStatements, holdOpen, readRows } from '@spool/test-bed/support/database-faults.js';
+import { byHand, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { hourMs, leasesOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 import { Database } from '../../../src/database/database.js';
 import { WorkerCalls } from '../../../src/core/claim/worker-calls.js';
 import { TypeFilter } from '../../../src/core/transaction/type-scans.js';
+import { readNotes, untilNotes } from '../../support/turn-notes.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
 const leaving: (() => Promise<unknown>)[] = [];
@@ -45,15 +46,6 @@ const wait = async (queue, types) => {
   return { leave, task: response.then(({ body: { tasks } }) => tasks[0]) };
 };
 
-const notesOf = async (queue) => {
-  const [row] = await readRows(spool, `SELECT turns, NOW(3) AS now FROM rate_buckets WHERE ${ofQueue}`, [
-    queue,
-  ]);
-  return JSON.parse(row.turns).notes.filter(({ untilMs }) => untilMs > row.now.getTime());
-};
-const untilNotes = (queue, count = 1) =>
-  until(`${count} notes`, async () => (await notesOf(queue)).length === count);
-
 /** Completes a report and asks for the next in the same call, as a library does. */
 const exchange = async (queue, task) => {
   const body = { complete: leasesOf([task]), dequeue: { workerId: 'reports', types: ['report'] } };
@@ -79,18 +71,18 @@ describe('L9: a worker that waits at another replica', () => {
     const { queue, held } = await fill(limits, reports);
     const { id } = await here.enqueue(queue, mail);
     const waiting = await wait(queue, ['mail']);
-    await untilNotes(queue);
+    await untilNotes(spool, queue);
 
     expect(await exchange(queue, held)).toBeUndefined();
 
-    expect([(await waiting.task).id, await notesOf(queue)]).toEqual([id, []]);
+    expect([(await waiting.task).id, await readNotes(spool, queue)]).toEqual([id, []]);
   });
 
   it('gets the next token', async () => {
     const { queue } = await fill({ rate: { tasks: 1, perMs: hourMs } });
     const { id } = await here.enqueue(queue, mail);
     const waiting = await wait(queue, ['mail']);
-    await untilNotes(queue);
+    await untilNotes(spool, queue);
     await byHand(spool, `UPDATE rate_buckets SET missing_tokens = 0 WHERE ${ofQueue}`, [queue]);
 
     const request = { max: 1, workerId: 'w', keepaliveTimeoutMs: null, mayYield: true };
@@ -103,9 +95,12 @@ describe('L9: a worker that waits at another replica', () => {
   it('gets a slot if it takes every type, and then takes the first task', async () => {
     const { queue, held } = await fill(oneSlot);
     const waiting = await wait(queue, undefined);
-    await untilNotes(queue);
+    await untilNotes(spool, queue);
     expect(await exchange(queue, held)).toBeUndefined();
-    expect([(await waiting.task).id, await notesOf(queue)]).toEqual([String(Number(held.id) + 1), []]);
+    expect([(await waiting.task).id, await readNotes(spool, queue)]).toEqual([
+      String(Number(held.id) + 1),
+      [],
+    ]);
   });
 
   it('gets a slot for a task behind the backlog of a paused key, which causes no note', async () => {
@@ -114,10 +109,10 @@ describe('L9: a worker that waits at another replica', () => {
     await here.enqueueBatch(queue, repeat(300, { ...mail, priority: 0, limitKey: 'paused' }));
     const waiting = await wait(queue, ['mail']);
     await untilSearched();
-    expect(await notesOf(queue)).toEqual([]);
+    expect(await readNotes(spool, queue)).toEqual([]);
 
     const { id } = await here.enqueue(queue, mail);
-    await untilNotes(queue);
+    await untilNotes(spool, queue);
 
     expect([await exchange(queue, held), (await waiting.task).id]).toEqual([undefined, id]);
   });
@@ -131,7 +126,7 @@ describe('L9: a worker that waits at another replica', () => {
       { ...mail, priority: 0, limitKey: 'b' },
     ]);
     await wait(queue, ['mail']);
-    await untilNotes(queue, 2);
+    await untilNotes(spool, queue, 2);
     expect(await exchange(queue, held)).toMatchObject(report);
   });
 
@@ -139,9 +134,9 @@ describe('L9: a worker that waits at another replica', () => {
     const { queue, held } = await fill(oneSlot);
     await here.enqueue(queue, mail);
     const waiting = await wait(queue, ['mail']);
-    await untilNotes(queue);
+    await untilNotes(spool, queue);
     await waiting.leave();
-    await untilNotes(queue, 0);
+    await untilNotes(spool, queue, 0);
     expect(await exchange(queue, held)).toMatchObject(report);
   });
 
@@ -149,10 +144,10 @@ describe('L9: a worker that waits at another replica', () => {
     const { queue, held } = await fill(oneSlot);
     const { id } = await here.enqueue(queue, mail);
     await wait(queue, ['mail']);
-    await untilNotes(queue);
+    await untilNotes(spool, queue);
     await here.call('DELETE', `/v1/tasks/${id}`);
     await here.complete([held]);
-    await untilNotes(queue, 0);
+    await untilNotes(spool, queue, 0);
     expect(await here.takeOne(queue, { types: ['report'], waitMs: 30_000 })).toMatchObject(report);
   });
 
@@ -166,7 +161,7 @@ describe('L9: a worker that waits at another replica', () => {
     } finally {
       await other.end();
     }
-    await untilNotes(queue);
+    await untilNotes(spool, queue);
   });
 });
 
@@ -208,7 +203,8 @@ describe('L9: workers of one type', () => {
     it('get the slot when it has been free for a second', async () => {
       const { queue, held } = await setUp();
       expect(await exchange(queue, held)).toBeUndefined();
-      for (const { untilMs } of await notesOf(queue)) expect(untilMs).toBeLessThanOrEqual(Date.now() + 1_000);
+      for (const { untilMs } of await readNotes(spool, queue))
+        expect(untilMs).toBeLessThanOrEqual(Date.now() + 1_000);
       expect(await here.takeOne(queue, { types: ['report'], waitMs: 30_000 })).toMatchObject(report);
     });
 
@@ -218,7 +214,9 @@ describe('L9: workers of one type', () => {
         const { queue, held } = await setUp();
         await here.complete([held]);
         expect(await here.dequeue(queue, request)).toMatchObject([report]);
-        expect((await notesOf(queue)).filter(({ untilMs }) => untilMs > Date.now() + 1_000)).toHaveLength(3);
+        expect(
+          (await readNotes(spool, queue)).filter(({ untilMs }) => untilMs > Date.now() + 1_000),
+        ).toHaveLength(3);
       },
     );
 

@@ -4,6 +4,7 @@ import { limits } from '@spool/contracts';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { hourMs, idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 import { EndWaiters } from '../../../src/features/tasks/task-wait.service.js';
+import { untilNotes } from '../../support/turn-notes.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 const { waitMs } = limits;
@@ -62,6 +63,7 @@ describe('A waiting dequeue', () => {
     const dequeue = { workerId: 'reporter', types: ['report'] };
     const { id, leaseToken } = await here.takeOne(queue, dequeue);
     await elsewhere.enqueueBatch(queue, repeat(2, { type: 'mail', priority: 0 }));
+    await untilNotes(spool, queue);
     expect((await here.exchange(queue, { complete: [{ id, leaseToken }], dequeue })).tasks).toEqual([]);
     expect(await poll).toMatchObject([{ type: 'mail' }]);
   });
