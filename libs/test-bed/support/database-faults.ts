@@ -6,7 +6,7 @@ import { Notifier } from '@spool/api/core/transaction/notifier.js';
 import { QueueStatsRecorder } from '@spool/api/core/transaction/stats-recorder.js';
 import { type TaskTransaction, TaskTransactions } from '@spool/api/core/transaction/task-transactions.js';
 import type { Database } from '@spool/api/database/database.js';
-import { maxIdleMs } from '@spool/api/database/idle-watch.js';
+import { times } from '@spool/api/shared/timers.js';
 import type { TransactionPurpose } from '@spool/api/telemetry/transaction-kinds.js';
 import { makeSignal, until } from './eventually.js';
 import type { TestSpool } from './spool.js';
@@ -204,7 +204,7 @@ export class FrozenTransactions extends TaskTransactions {
       this.freeze.send();
       const thawed = this.thaw.received.then(() => true);
       // Spool rolls back a transaction that sends nothing, and on a busy machine a test can take longer than that.
-      while (!(await Promise.race([thawed, pause(maxIdleMs / 4, false)])))
+      while (!(await Promise.race([thawed, pause(times.maxIdleMs / 4, false)])))
         await transaction.sql.rows('SELECT 1');
       return result;
     });

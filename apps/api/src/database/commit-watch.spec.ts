@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { checkMs, type CommitProbe, CommitWatch } from './commit-watch.js';
+import { times } from '../shared/timers.js';
+import { type CommitProbe, CommitWatch } from './commit-watch.js';
 import type { PacketWatch } from './borrowed-connection.js';
 import { CommitsStalled } from './database-error.js';
 
@@ -32,9 +33,9 @@ describe('A write that hangs', () => {
 
   it('is given up after eleven seconds, and one probe waits for the end of the stall', async () => {
     const { commits, probes, connection, written } = setUp();
-    await jest.advanceTimersByTimeAsync(11_000 - checkMs);
+    await jest.advanceTimersByTimeAsync(11_000 - times.commitCheckMs);
     expect(commits.stalledSinceMs).toBeNull();
-    await jest.advanceTimersByTimeAsync(checkMs);
+    await jest.advanceTimersByTimeAsync(times.commitCheckMs);
     expect(await written).toBeInstanceOf(CommitsStalled);
     expect(connection.discard).toHaveBeenCalled();
     await jest.advanceTimersByTimeAsync(600_000);
@@ -48,7 +49,7 @@ describe('A write that hangs', () => {
       const { commits, probes } = setUp();
       await jest.advanceTimersByTimeAsync(11_000);
       probes[0]?.('unclear');
-      await jest.advanceTimersByTimeAsync(checkMs);
+      await jest.advanceTimersByTimeAsync(times.commitCheckMs);
       expect(commits.stalledSinceMs).not.toBeNull();
       probes[1]?.(outcome);
       await commits.untilStallEnds();

@@ -1,14 +1,10 @@
 import type { Logger } from 'pino';
+import { times } from '../shared/timers.js';
 import type { Metrics } from '../telemetry/metrics.js';
 import type { BorrowedConnection, PacketWatch } from './borrowed-connection.js';
 import { CommitsStalled } from './database-error.js';
 import type { Sql } from './pipelined-session.js';
 
-/**
- * How often {@link CommitWatch} checks for hanging writes. It measures waits in checks rather than by the clock, so
- * that a suspended process does not mistake its own pause for a stalled database.
- */
-export const checkMs = 500;
 /**
  * How many checks a write may hang before the watch tries a test commit (the probe). This is shorter than the lock
  * timeout, because the write may be waiting for a row that another replica's hanging commit has locked.
@@ -141,7 +137,7 @@ export class CommitWatch {
       };
       const packet = { sentAtCheck: this.checks, abandon };
       this.packets.add(packet);
-      this.timer ??= setInterval(() => this.check(), checkMs).unref();
+      this.timer ??= setInterval(() => this.check(), times.commitCheckMs).unref();
       void response.then(resolve, reject).finally(() => this.packets.delete(packet));
       if (this.sinceMs !== null) abandon();
     });
@@ -196,7 +192,7 @@ export class CommitWatch {
   }
 
   private beginStall(): void {
-    this.sinceMs = Date.now() - (checksUntilProbe + checksUntilStall) * checkMs;
+    this.sinceMs = Date.now() - (checksUntilProbe + checksUntilStall) * times.commitCheckMs;
     this.logger.error('the database does not commit; writes get 503 until it does');
     for (const { abandon } of this.packets) abandon();
     if (this.isClosed) this.stopped.abort();

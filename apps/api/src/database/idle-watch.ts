@@ -1,8 +1,7 @@
 import { SpoolError } from '../shared/spool-error.js';
+import { times } from '../shared/timers.js';
 import type { PipelinedSession } from './pipelined-session.js';
 
-/** A transaction is aborted after it has sent nothing for between 1 and 1.5 times this long. */
-export const maxIdleMs = 2_000;
 const checksPerLimit = 2;
 
 /** A transaction sat idle, waiting for something other than the database. This indicates a bug in Spool. */
@@ -32,6 +31,6 @@ export const unlessIdle = <Result>(session: PipelinedSession, work: Promise<Resu
       if (idleChecks < checksPerLimit) return;
       clearInterval(timer);
       reject(new TransactionIdle());
-    }, maxIdleMs / checksPerLimit);
+    }, times.maxIdleMs / checksPerLimit);
     void work.then(resolve, reject).finally(() => clearInterval(timer));
   });

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { limits } from '@spool/contracts';
 import { unavailable } from '../shared/spool-error.js';
+import { type CancelTimer, timers } from '../shared/timers.js';
 import { Database, UrgentDatabase } from './database.js';
 import type { Sql } from './pipelined-session.js';
 import { type ReadRequest, ReadLimiter } from './read-limiter.js';
@@ -96,7 +97,7 @@ export class LongReads {
     left: AbortSignal | null,
     run: Run<Result>,
   ): Promise<Result> {
-    let timer: NodeJS.Timeout | undefined;
+    let cancelTimer: CancelTimer | undefined;
     const end = (): void => watch.end();
     const becomeLong = (): void => {
       if (left?.aborted !== true && (request.isLong || this.limiter.prolong(request)))
@@ -107,12 +108,12 @@ export class LongReads {
     // does not count towards `shortReadMs`.
     const watch = new ReadWatch(
       (work) => this.urgent.read(work),
-      () => (timer ??= setTimeout(becomeLong, request.isLong ? 0 : limits.shortReadMs)),
+      () => (cancelTimer ??= timers.longRead(becomeLong, request.isLong ? 0 : limits.shortReadMs)),
     );
     try {
       return await run(watch);
     } finally {
-      clearTimeout(timer);
+      cancelTimer?.();
       left?.removeEventListener('abort', end);
     }
   }

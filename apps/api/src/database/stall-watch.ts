@@ -1,8 +1,6 @@
+import { times } from '../shared/timers.js';
 import type { Sql } from './pipelined-session.js';
 import { interruptStatement, readRunningStatement, type SessionId } from './server/running-statements.js';
-
-/** How long a packet may go unanswered before the watch checks on it, and the interval between further checks. */
-export const stallMs = 150;
 
 /** Runs statements over a different connection from the one being watched. */
 export type SideRead = <Result>(work: (sql: Sql) => Promise<Result>) => Promise<Result>;
@@ -41,7 +39,7 @@ export class StallWatch {
       lastSeen = running;
       if (isWaiting) timer.refresh();
     };
-    const timer = setTimeout(() => void look().catch(() => undefined), stallMs);
+    const timer = setTimeout(() => void look().catch(() => undefined), times.stallMs);
     try {
       return await response;
     } finally {

@@ -14,6 +14,7 @@ import {
 import type { Logger } from 'pino';
 import type { Config } from '../config/config.js';
 import { SpoolError, unavailable, validationFailed } from '../shared/spool-error.js';
+import { times } from '../shared/timers.js';
 import { problemOf, sendProblem } from './problem.js';
 
 /**
@@ -147,12 +148,6 @@ const tooManyPipelined = (): SpoolError =>
   );
 
 /**
- * A client that half-closes its connection within this time of its request, as `nc -N` does, is assumed to still want
- * the response. A later half-close means that the client has given up.
- */
-const promptHangUpMs = 100;
-
-/**
  * Tracks an unfinished response. Disconnects are detected on the connection, because Node 20 and 22 emit no `close` on
  * a pipelined response that is still waiting for its turn.
  */
@@ -188,7 +183,7 @@ export class OpenResponse {
     const { disconnected } = this;
     const controller = this.abortedOnClose();
     const check = (): void => {
-      if ((this.hungUpAtMs ?? Infinity) - this.openedAtMs > promptHangUpMs) controller.abort();
+      if ((this.hungUpAtMs ?? Infinity) - this.openedAtMs > times.promptHangUpMs) controller.abort();
     };
     if (disconnected.aborted) check();
     else disconnected.addEventListener('abort', check, { once: true });

@@ -1,8 +1,9 @@
+import { times } from './timers.js';
+
 /** A result is cached for `factor` times as long as it took to read, so that slow reads run less often. */
 export interface Freshness {
   readonly factor: number;
   readonly leastMs: number;
-  readonly mostMs: number;
 }
 
 /** Shares an expensive read among concurrent callers, and briefly caches its result. Failures are not cached. */
@@ -22,13 +23,14 @@ export class SharedRead<Result> {
   }
 
   private async timed(readNow: () => Promise<Result>): Promise<Result> {
-    const { factor, leastMs, mostMs } = this.freshness;
+    const { factor, leastMs } = this.freshness;
     const startedMs = performance.now();
     this.freshUntilMs = Infinity;
     try {
       const result = await readNow();
       const endMs = performance.now();
-      this.freshUntilMs = endMs + Math.min(mostMs, Math.max(leastMs, (endMs - startedMs) * factor));
+      this.freshUntilMs =
+        endMs + Math.min(times.maxSharedReadMs, Math.max(leastMs, (endMs - startedMs) * factor));
       return result;
     } catch (error) {
       this.freshUntilMs = 0;

@@ -1,5 +1,6 @@
 import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
 import { Database } from '../../database/database.js';
+import { type CancelTimer, timers } from '../../shared/timers.js';
 import { Metrics } from '../../telemetry/metrics.js';
 import { Notifier } from '../transaction/notifier.js';
 import { TaskTransactions } from '../transaction/task-transactions.js';
@@ -23,8 +24,8 @@ export class LongPollQueues implements OnApplicationShutdown {
   private readonly byKey = new Map<string, LongPollQueue>();
   private readonly poller: Poller;
   private readonly turnNotes: TurnNotes;
-  /** The timer for the next poll. Polling starts with the first caller, and stops when no long poll is left. */
-  private timer: NodeJS.Timeout | undefined;
+  /** Cancels the next poll. Polling starts with the first caller, and stops when no long poll is left. */
+  private cancelPoll: CancelTimer | undefined;
   private isClosed = false;
   private isStopped = false;
 
@@ -76,7 +77,7 @@ export class LongPollQueues implements OnApplicationShutdown {
       if (this.isClosed) callers.close();
     }
     if (!callers.add(waiter) && callers.queue !== null) this.calls.noteWorker(callers.queue.id, request);
-    if (this.timer === undefined) this.pollIn(pollEveryMs);
+    if (this.cancelPoll === undefined) this.pollIn(pollEveryMs);
     try {
       return await waiter.response;
     } finally {
@@ -92,7 +93,7 @@ export class LongPollQueues implements OnApplicationShutdown {
 
   onApplicationShutdown(): void {
     this.isStopped = true;
-    clearTimeout(this.timer);
+    this.cancelPoll?.();
   }
 
   private async claim(
@@ -113,7 +114,7 @@ export class LongPollQueues implements OnApplicationShutdown {
   }
 
   private pollIn(delayMs: number): void {
-    if (!this.isStopped) this.timer = setTimeout(() => void this.poll(), delayMs);
+    if (!this.isStopped) this.cancelPoll = timers.nextPoll(() => void this.poll(), delayMs);
   }
 
   private async poll(): Promise<void> {
@@ -127,7 +128,7 @@ export class LongPollQueues implements OnApplicationShutdown {
       for (const callers of polled) callers.notePolled('blocked');
       return afterFailureMs;
     });
-    this.timer = undefined;
+    this.cancelPoll = undefined;
     if (this.byKey.size > 0) this.pollIn(nextMs);
   }
 }

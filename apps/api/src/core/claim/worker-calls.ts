@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { groupBy } from '../../shared/collections.js';
 import { queueNotFound } from '../../shared/spool-error.js';
+import { times } from '../../shared/timers.js';
 import { WorkersSeen } from '../../store/leases/workers.js';
 import {
   applyReports,
@@ -61,7 +62,6 @@ const reportedOf = ({ items, running }: Reports): number => sizeOfItems(items) +
  * count as too large to share a transaction.
  */
 const fewTasks = maxSharedWeight / 4;
-const fewTasksForMs = 1_000;
 
 /** Batches workers' calls into transactions. Each transaction settles all reported tasks, then claims new tasks. */
 @Injectable()
@@ -122,7 +122,7 @@ export class WorkerCalls {
       this.workers.note(found.queue.id, group.requests);
       const tasks = shares.flat();
       if (tasks.length <= fewTasks && tasks.length < askedOf(group))
-        this.nearlyEmpty.add(keyOf(group), fewTasksForMs);
+        this.nearlyEmpty.add(keyOf(group), times.fewTasksMs);
       else this.nearlyEmpty.delete(keyOf(group));
       // The batcher cannot know how large the payloads of a claim will be. So a queue that has just returned large
       // payloads gets its own transactions.

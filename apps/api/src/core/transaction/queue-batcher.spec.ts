@@ -1,11 +1,11 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { DatabaseUnavailable, TransactionStalled } from '../../database/database-error.js';
-import { stallMs } from '../../database/stall-watch.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
+import { times } from '../../shared/timers.js';
 import { CallsRefused, QueueSeparated } from './batch-errors.js';
 import { bytesPerWeight, maxSharedWeight, QueueBatcher } from './queue-batcher.js';
-import { SeparatedQueues, separatedMs } from './separated-queues.js';
+import { SeparatedQueues } from './separated-queues.js';
 
 let nowMs = 0;
 beforeEach(() => void jest.spyOn(performance, 'now').mockImplementation(() => nowMs));
@@ -112,13 +112,13 @@ describe('A refused call', () => {
     await commit('a1 c1');
     expect(responses).toEqual({ a1: 'done a1', b1: 'queue_full', c1: 'done c1' });
     for (const _ of ['first', 'second']) {
-      nowMs += separatedMs - 1;
+      nowMs += times.separatedMs - 1;
       await submit('a2', 'b2', 'b3');
       await refuse('b2 b3', 'b2', full);
       expect(transactions()).toEqual(['a2', 'b3']);
       await Promise.all([commit('a2'), commit('b3')]);
     }
-    nowMs += separatedMs;
+    nowMs += times.separatedMs;
     await submit('a4', 'b4');
     expect(transactions()).toEqual(['a4 b4']);
   });
@@ -166,9 +166,9 @@ describe('After a shared transaction has failed', () => {
     await fail('a1 b1 c1', stalled);
     await Promise.all([commit('a1'), commit('c1'), fail('b1', stalled)]);
     expect(running).toMatchObject([{ calls: [{ name: 'b1' }], isWatched: false }]);
-    nowMs += 2 * separatedMs;
+    nowMs += 2 * times.separatedMs;
     // The wait renews the mark by a timer.
-    await pause(2 * stallMs + 10);
+    await pause(2 * times.stallMs + 10);
     await submit('a2', 'b2', 'c2', { name: 'b3', skipsLocks: true });
     expect(running.map(({ calls, isWatched }) => [calls[0].name, isWatched])).toEqual(
       expect.arrayContaining([

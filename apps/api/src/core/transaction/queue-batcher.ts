@@ -1,12 +1,12 @@
 import { isBlocked } from '../../database/database-error.js';
 import { mayBeOneCallersFault } from '../../database/database.js';
-import { stallMs } from '../../database/stall-watch.js';
+import { times } from '../../shared/timers.js';
 import type { TransactionPurpose } from '../../telemetry/transaction-kinds.js';
 import { CallsRefused, QueueSeparated } from './batch-errors.js';
 import { KeyedCallBatchers, taskBatches } from './call-batcher.js';
 import type { TaskTransactions } from './task-transactions.js';
 import { Marks } from './marks.js';
-import { separatedMs, type SeparatedQueues } from './separated-queues.js';
+import type { SeparatedQueues } from './separated-queues.js';
 
 /**
  * Which calls may share a transaction with a given call:
@@ -203,7 +203,10 @@ export class QueueBatcher<Call extends object, Result> {
     }
     return await this.separated.connections.use(first.queueName, async () => {
       // Keep the queue in `blocked` during a long wait, or its next call would stall a shared transaction again.
-      const stillBlocked = setInterval(() => this.blocked.add(first.queueName, separatedMs), 2 * stallMs);
+      const stillBlocked = setInterval(
+        () => this.blocked.add(first.queueName, times.separatedMs),
+        2 * times.stallMs,
+      );
       return await this.resultsOf(entries, false).finally(() => clearInterval(stillBlocked));
     });
   }
@@ -220,7 +223,7 @@ export class QueueBatcher<Call extends object, Result> {
   }
 
   private noteIfBlocked({ queueName }: Entry<Call>, error: unknown): boolean {
-    if (isBlocked(error)) this.blocked.add(queueName, separatedMs);
+    if (isBlocked(error)) this.blocked.add(queueName, times.separatedMs);
     return isBlocked(error);
   }
 

@@ -11,6 +11,7 @@ import { idsOf } from '../../shared/collections.js';
 import { hasExactNumber } from '../../shared/exact-json.js';
 import { unavailable } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
+import { times } from '../../shared/timers.js';
 import { recordAuditOfTasks } from '../../store/access/audit-log.js';
 import {
   extendLeases,
@@ -30,11 +31,6 @@ type Result = KeepaliveResult | ItemRefusal;
 /** The result of one keepalive item, or null if another transaction has locked the item's lease. */
 type Attempted = Result | null;
 
-/**
- * How long a call keeps retrying locked leases. If the call has already extended other leases, it gives up sooner,
- * because the worker needs the response to learn of those extensions.
- */
-export const lockedLeaseWaitMs = { besideExtended: 1_000, otherwise: 6_000 } as const;
 const retryDelayMs = { first: 5, longest: 200 } as const;
 const lockedDetail = 'Another transaction holds a lock that this request needs: try again shortly.';
 
@@ -68,7 +64,7 @@ export class KeepaliveService {
     const startedAtMs = performance.now();
     for (let delayMs: number = retryDelayMs.first; results.includes(null); delayMs *= 2) {
       const hasExtended = results.some((result) => result?.status === 'ok');
-      const waitMs = hasExtended ? lockedLeaseWaitMs.besideExtended : lockedLeaseWaitMs.otherwise;
+      const waitMs = hasExtended ? times.lockedBesideExtendedMs : times.lockedLeaseMs;
       const leftMs = startedAtMs + waitMs - performance.now();
       if (leftMs <= 0) break;
       await pause(Math.min(delayMs, retryDelayMs.longest, leftMs));

@@ -1,11 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Database } from '../../database/database.js';
+import { times } from '../../shared/timers.js';
 import { findBusyLimits } from '../../store/claim/limit-locks.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { isLimited, type QueueRecord } from '../../store/queues/queues.js';
 
-/** A queue's limits count as stuck once one transaction has locked them for this long. A claim takes milliseconds. */
-const stuckMs = 2_000;
 const firstPauseMs = 20;
 
 interface Sighting {
@@ -14,7 +13,10 @@ interface Sighting {
 }
 
 const standsStill = ({ pausedSinceMs, tasks, oldestReadyAgeMs, workers }: QueueFacts): boolean =>
-  pausedSinceMs === null && tasks.ready > 0 && oldestReadyAgeMs > stuckMs && workers + tasks.in_progress > 0;
+  pausedSinceMs === null &&
+  tasks.ready > 0 &&
+  oldestReadyAgeMs > times.stuckLimitsMs &&
+  workers + tasks.in_progress > 0;
 
 /** Finds queues whose limits are locked by a frozen transaction. Checks only queues with limits and waiting tasks. */
 export class LockedLimits {
@@ -35,8 +37,12 @@ export class LockedLimits {
       records.filter((queue) => isLimited(queue) && waitingIds.has(queue.id)),
       'adds',
     );
-    for (let pauseMs = firstPauseMs; this.lockedMs().some(([, ms]) => ms < stuckMs); pauseMs *= 2) {
-      await pause(Math.min(pauseMs, stuckMs / 4));
+    for (
+      let pauseMs = firstPauseMs;
+      this.lockedMs().some(([, ms]) => ms < times.stuckLimitsMs);
+      pauseMs *= 2
+    ) {
+      await pause(Math.min(pauseMs, times.stuckLimitsMs / 4));
       await this.look(
         database,
         records.filter(({ id }) => this.sightings.has(id)),

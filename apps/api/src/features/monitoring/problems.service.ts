@@ -12,6 +12,7 @@ import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.
 import { SharedRead } from '../../shared/shared-read.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
+import { times } from '../../shared/timers.js';
 import { WaitingWalk } from '../../store/monitoring/overdue-members.js';
 import {
   type ProblemFacts,
@@ -30,8 +31,8 @@ import { withRootCauses } from './problem-root-causes.js';
 
 /** How long a queue's p95 run time is cached. It changes slowly, and computing it reads a day of statistics. */
 const usualRunsFreshMs = 300_000;
-/** `readPromptly` waits up to `waitMs` for fresh facts, then falls back to cached facts up to `maxAgeMs` old. */
-const prompt = { waitMs: 300, maxAgeMs: 60_000 } as const;
+/** The age of the oldest cached facts that `readPromptly` falls back to. */
+const fallbackAgeMs = 60_000;
 const noFacts: ThreadFacts = { queues: [], leases: [], retries: [], stalls: [], isComplete: false };
 
 /**
@@ -40,7 +41,7 @@ const noFacts: ThreadFacts = { queues: [], leases: [], retries: [], stalls: [], 
 @Injectable()
 export class ProblemFactsCache implements ProblemFactsSource {
   readonly rooms = new RoomWatch();
-  private readonly shared = new SharedRead<ProblemFacts>({ factor: 20, leastMs: 1_000, mostMs: 5_000 });
+  private readonly shared = new SharedRead<ProblemFacts>({ factor: 20, leastMs: 1_000 });
   private latest: { readonly facts: ProblemFacts; readonly atMs: number } | null = null;
   private readonly invalidSchedules = new InvalidSchedules();
   private readonly lockedLimits = new LockedLimits();
@@ -62,8 +63,8 @@ export class ProblemFactsCache implements ProblemFactsSource {
   }
 
   async readPromptly(): Promise<ThreadFacts> {
-    const fresh = await Promise.race([this.read(), pause(prompt.waitMs, null, { ref: false })]);
-    return fresh ?? this.lastWithin(prompt.maxAgeMs) ?? noFacts;
+    const fresh = await Promise.race([this.read(), pause(times.promptFactsMs, null, { ref: false })]);
+    return fresh ?? this.lastWithin(fallbackAgeMs) ?? noFacts;
   }
 
   /** The facts of the last read; null if they are older than `ageMs`. */

@@ -41,7 +41,7 @@ const mayHaveMoreStuck = ({ queues, retries }: ThreadFacts, cutReady: ReadonlySe
   return queues.filter(isCut).map(({ id }) => id);
 };
 
-const freshness: Freshness = { factor: 50, leastMs: 250, mostMs: 5_000 };
+const freshness: Freshness = { factor: 50, leastMs: 250 };
 
 /**
  * Caches a bounded sample of the stuck and running threads, because no index can find them all. All requests to this

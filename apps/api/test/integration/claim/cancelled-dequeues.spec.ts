@@ -5,9 +5,11 @@ import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { setUpReplicas } from '@spool/test-bed/support/task-calls.js';
+import { neverMs, setUpTimers } from '@spool/test-bed/support/timers.js';
 import { LongPollQueues } from '../../../src/core/claim/long-poll-queues.js';
 
 const { spool, sibling, here } = setUpReplicas();
+const timers = setUpTimers();
 const callsAt = ({ url }: { readonly url: string }) => new SpoolClient({ url, apiKey: spool.apiKey }).tasks;
 const named = (id: string) => ({ headers: { 'Spool-Dequeue-Id': id } });
 const worker = { workerId: 'shared', keepaliveTimeoutMs: 600_000 };
@@ -79,6 +81,7 @@ describe('The cancel of a dequeue (R11)', () => {
   });
 
   it('releases the task of a claim that had not committed', async () => {
+    timers.set({ stallMs: neverMs });
     const queue = await here.makeQueue();
     const { id } = await here.enqueue(queue);
     const outside = await holdOpen(

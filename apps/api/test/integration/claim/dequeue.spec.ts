@@ -12,6 +12,7 @@ import {
   setUpReplicas,
   untilWaiting,
 } from '@spool/test-bed/support/task-calls.js';
+import { setUpTimers, steadyTransactions } from '@spool/test-bed/support/timers.js';
 import { LongPollQueue } from '../../../src/core/claim/long-poll-queue.js';
 import { LongPollQueues } from '../../../src/core/claim/long-poll-queues.js';
 import { Database } from '../../../src/database/database.js';
@@ -20,6 +21,7 @@ import { openRequest } from '../../support/fuzz-requests.js';
 import { generousMs } from '../../support/timing.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
+const timers = setUpTimers();
 
 const waitMs = 20_000;
 
@@ -173,6 +175,7 @@ describe('A waiting dequeue', () => {
   };
 
   it('responds at once to an enqueue on its own replica', async () => {
+    timers.hold('nextPoll');
     const queue = await here.makeQueue();
     for (let round = 0; round < rounds; round += 1) {
       const expectPromptTask = startWait(queue);
@@ -369,6 +372,7 @@ describe('A waiting dequeue by type', () => {
   };
 
   it('is not woken for other types, and does not consume their notices', async () => {
+    timers.set(steadyTransactions);
     const queue = await here.makeQueue();
     const mail = waitFor(queue, ['mail']);
     await untilWaiting(spool, queue, 1, ['mail']);
@@ -507,6 +511,8 @@ describe('A dequeue by type behind many tasks of another type', () => {
   });
 
   it('passes 21,000 once, also without a wait, and finds a task that its replica makes ready among them', async () => {
+    timers.set(steadyTransactions);
+    timers.hold('nextPoll');
     await addFaxes(16);
     const behind = await here.enqueue(queue, { type: 'mail' });
     expect([await takeMail(), await takeMail()]).toEqual([[behind.id], []]);

@@ -1,17 +1,18 @@
-import { AsyncLocalStorage } from 'node:async_hooks';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { limits } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { readRows } from '@spool/test-bed/support/database-faults.js';
-import { until } from '@spool/test-bed/support/eventually.js';
+import { makeSignal, until } from '@spool/test-bed/support/eventually.js';
 import { makeDead, setUpOperations } from '@spool/test-bed/support/operation-calls.js';
 import { repeat } from '@spool/test-bed/support/task-calls.js';
+import { neverMs, setUpTimers } from '@spool/test-bed/support/timers.js';
 import { PipelinedSession } from '../../../src/database/pipelined-session.js';
-import { ReadWatch } from '../../../src/database/read-watch.js';
+import { generousMs } from '../../support/timing.js';
 
 const { spool, here, operations, elsewhere } = setUpOperations();
+// However soon a test aborts its calls, they count as given up.
+const timers = setUpTimers({ promptHangUpMs: 0 });
 
 let callers: AbortController;
 
@@ -24,39 +25,15 @@ afterEach(() => expectConsistent(spool));
 const type = 'separated';
 const sleep = 'SELECT SLEEP(60)';
 
-const currentWatch = new AsyncLocalStorage<ReadWatch>();
-afterEach(() => currentWatch.disable());
-
-/**
- * Keeps Spool from timing a read until that read calls the returned function. On a busy machine, a read could otherwise
- * count as long, and be interrupted, before it reaches the statement that the test delays.
- */
-const holdClocks = () => {
-  const timed = new Set();
-  const during = Reflect.get(ReadWatch.prototype, 'during');
-  jest.spyOn(ReadWatch.prototype, 'during').mockImplementation(function (work) {
-    return during.call(this, () => currentWatch.run(this, work));
-  });
-  const waitFor = Reflect.get(ReadWatch.prototype, 'waitFor');
-  jest.spyOn(ReadWatch.prototype, 'waitFor').mockImplementation(function (session, response) {
-    return timed.has(this) ? waitFor.call(this, session, response) : response;
-  });
-  return () => timed.add(currentWatch.getStore());
-};
-
 /** Runs `delay` before each statement that filters by the type. */
 const delayReads = (
   delay: (session: PipelinedSession, statement: string) => Promise<unknown> | undefined,
 ) => {
-  const startClock = holdClocks();
   const send = Reflect.get(PipelinedSession.prototype, 'send');
   jest.spyOn(PipelinedSession.prototype, 'send').mockImplementation(async function (statement, parameters) {
     const hasType = parameters.some((one) => Buffer.isBuffer(one) && String(one) === type);
     const delaying = hasType ? delay(this, statement) : undefined;
-    if (delaying !== undefined) {
-      startClock();
-      await delaying;
-    }
+    if (delaying !== undefined) await delaying;
     return await send.call(this, statement, parameters);
   });
 };
@@ -110,14 +87,23 @@ describe('Long reads', () => {
     async (kind) => {
       const queue = await here.makeQueue();
       await makeDead(here, queue, [{ type }]);
+      const longRead = timers.hold('longRead');
       const begun = makeReadsEndless();
       const [path, body] = longReads[kind](queue);
       const reads = Array.from({ length: 10 }, () => send(path, callers.signal, body));
       await until('half of the reads', async () => begun.size >= 5);
 
-      await useOtherQueue();
+      // The timers fire only while endless reads have all five places, so no read of the other queue counts as long.
+      const makeRoom = async () => {
+        await longRead.fire(5);
+        await until('four more reads', () => begun.size >= 9);
+        await longRead.fire(4);
+      };
+      await Promise.all([useOtherQueue(), makeRoom()]);
+      await until('the last read', () => begun.size >= 10);
+      await longRead.fire(1);
 
-      await until('one long read', async () => begun.size >= 10 && (await countSleeping()) === 1);
+      await until('one long read', async () => (await countSleeping()) === 1);
       callers.abort();
       expect(new Set(await Promise.all(reads))).toEqual(new Set(['left']));
       await until('the end of the reads', async () => (await countSleeping()) === 0);
@@ -130,11 +116,15 @@ describe('Long reads', () => {
     async (kind) => {
       const queue = await here.makeQueue();
       await makeDead(here, queue, [{ type }]);
+      timers.set({ promptHangUpMs: neverMs });
+      const longRead = timers.hold('longRead');
+      const becomeLong = async (session: PipelinedSession) => {
+        // The timer starts with the first packet.
+        await session.rows('SELECT SLEEP(0) /* scan: no table */');
+        await longRead.fire(1);
+      };
       let slow: Promise<unknown> | undefined;
-      delayReads(
-        (session) =>
-          (slow ??= session.rows(`SELECT SLEEP(${(limits.shortReadMs + 200) / 1_000}) /* scan: no table */`)),
-      );
+      delayReads((session) => (slow ??= becomeLong(session)));
       const [path, body] = longReads[kind](queue);
       const json = body === undefined ? '' : JSON.stringify(body);
       const request =
@@ -150,20 +140,38 @@ describe('Long reads', () => {
     },
   );
 
+  it('count as long after half a second, and only then end with their callers', async () => {
+    const queue = await here.makeQueue();
+    await makeDead(here, queue, [{ type }]);
+    makeReadsEndless();
+    const sentAtMs = performance.now();
+    const read = send(`dead-tasks?queue=${queue}&type=${type}`, callers.signal);
+    await until('the read', async () => (await countSleeping()) === 1);
+    callers.abort();
+    await read;
+    await until('the end of the read', async () => (await countSleeping()) === 0);
+    expect(performance.now() - sentAtMs).toBeGreaterThanOrEqual(500);
+    expect(performance.now() - sentAtMs).toBeLessThan(generousMs);
+  });
+
   it('are all answered, and a creation that had to begin again takes effect once', async () => {
     const queue = await here.makeQueue();
     await makeDead(here, queue, repeat(3, { type }));
+    const longRead = timers.hold('longRead');
+    const areLong = makeSignal();
     let inserts = 0;
     delayReads((session, statement) => {
       if (!statement.includes('INSERT INTO operation_tasks')) return undefined;
       inserts += 1;
-      return until('both creations', () => inserts >= 2).then(() =>
-        session.rows('SELECT SLEEP(1) /* scan: no table */'),
-      );
+      return areLong.received.then(() => session.rows('SELECT SLEEP(0.2) /* scan: no table */'));
     });
     const request = { action: 'delete', filter: { queue, type }, ratePerSecond: 1 } as const;
 
-    const created = await Promise.all([operations.create(request), operations.create(request)]);
+    const creating = Promise.all([operations.create(request), operations.create(request)]);
+    await until('both creations', () => inserts >= 2);
+    await longRead.fire(2);
+    areLong.send();
+    const created = await creating;
 
     expect(inserts).toBe(3);
     expect(created.map(({ total }) => total).sort((left, right) => left - right)).toEqual([0, 3]);

@@ -5,10 +5,14 @@ import { until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { withoutRecording } from '@spool/test-bed/support/statement-recorder.js';
+import { setUpTimers } from '@spool/test-bed/support/timers.js';
 import { Database } from '../../../src/database/database.js';
 import { expectStallToBeReported } from '../../support/commit-stalls.js';
 
 const spool = setUpSpool({ environment: { SPOOL_LOG_LEVEL: 'fatal' } });
+const timers = setUpTimers();
+/** A stall is noticed after 22 checks. */
+const commitCheckMs = 150;
 
 /** Every commit writes a marker. Unlike the lock of a backup, this one spares the other databases of the server. */
 const blockCommits = () => holdOpen(spool, 'LOCK TABLES transaction_marks READ', []);
@@ -18,6 +22,7 @@ describe('While commits hang', () => {
     expectStallToBeReported(spool, blockCommits));
 
   it('an idle replica answers its first write, says that the outcome is unknown, and can stop', async () => {
+    timers.set({ commitCheckMs });
     const idle = await spool.startSibling();
     await stopJobs(idle.application);
     const other = await blockCommits();
@@ -36,11 +41,14 @@ describe('While commits hang', () => {
 
 describe('A slow write', () => {
   it('is no stall, although nothing else commits', async () => {
+    timers.set({ commitCheckMs });
     const idle = await spool.startSibling();
     await stopJobs(idle.application);
     const database = withoutRecording(idle.application.app.get(Database));
     await byHand(spool, 'CREATE TABLE notes (id INT PRIMARY KEY)');
-    expect(await byHand({ database }, 'INSERT INTO notes SELECT SLEEP(13)')).toBe(1);
+    expect(
+      await byHand({ database }, 'INSERT INTO notes SELECT SLEEP(?)', [(26 * commitCheckMs) / 1_000]),
+    ).toBe(1);
     expect(database.stalledSinceMs).toBeNull();
   });
 });

@@ -4,6 +4,7 @@ import { byHand, countRows, holdOpen, readRows } from '@spool/test-bed/support/d
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { OperationCalls, workOff } from '@spool/test-bed/support/operation-calls.js';
 import { enqueueMany, hourMs, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
+import { setUpTimers, steadyTransactions } from '@spool/test-bed/support/timers.js';
 import { QueueStatsRecorder } from '../../../src/core/transaction/stats-recorder.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
 import { ForgetDeletedQueues } from '../../../src/features/monitoring/forget-deleted-queues.job.js';
@@ -20,6 +21,7 @@ import { pruneDedupKeys } from '../../../src/store/tasks/dedup-keys.js';
 import { ScheduleCalls } from '../../support/schedule-calls.js';
 
 const { spool, here } = setUpReplica();
+setUpTimers(steadyTransactions);
 const operations = new OperationCalls(spool.call);
 const get = (token) => spool.application.app.get(token);
 

@@ -6,6 +6,7 @@ import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { OperationCalls, workOff } from '@spool/test-bed/support/operation-calls.js';
 import { setUpSibling, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { enqueueMany, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { setUpTimers, steadyTransactions } from '@spool/test-bed/support/timers.js';
 import { JobBatches } from '../../../src/core/transaction/job-batches.js';
 import { Database } from '../../../src/database/database.js';
 import { CloseJoins } from '../../../src/features/joins/close-joins.job.js';
@@ -17,6 +18,7 @@ import { ExpireTasks } from '../../../src/features/tasks/expire-tasks.job.js';
 import { ExpireHolds } from '../../../src/features/threads/expire-holds.job.js';
 
 const spool = setUpSpool();
+setUpTimers(steadyTransactions);
 const replicas = [spool, setUpSibling(spool), setUpSibling(spool)];
 const here = new TaskCalls(spool.call);
 

@@ -4,10 +4,12 @@ import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { byHand, countRows, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { hourMs, idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
+import { setUpTimers, steadyTransactions } from '@spool/test-bed/support/timers.js';
 import { WorkerCalls } from '../../../src/core/claim/worker-calls.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
+const timers = setUpTimers();
 
 afterEach(() => expectConsistent(spool));
 
@@ -64,6 +66,8 @@ describe('Keys that wait long for their rate', () => {
   };
 
   it('are not read by the claim for a new key', async () => {
+    timers.set(steadyTransactions);
+    timers.hold('nextPoll');
     const queue = await setUp(100);
     await here.enqueue(queue, { limitKey: 'new' });
     const pages = countStatements(spool.database, /lanes_by_wait/);
@@ -115,6 +119,7 @@ it('An idle worker causes no claim while only other types are parked, and gets a
 });
 
 it('L6: new limits of thirty queues roll back one transaction', async () => {
+  timers.set(steadyTransactions);
   const queues = await Promise.all(
     repeat(30).map((_, index) => makeQueue(index % 2 === 0 ? { maxInProgress: 9 } : {})),
   );

@@ -1,6 +1,7 @@
 // @slow It has many cases on a real database.
 import { describe, expect, it } from '@jest/globals';
 import type { Problem } from '@spool/contracts';
+import { setUpTimers, steadyTransactions } from '@spool/test-bed/support/timers.js';
 import * as fc from 'fast-check';
 import { countRows, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { expireLeases, lapseAtOnce, sweepOnce, until } from '@spool/test-bed/support/eventually.js';
@@ -26,6 +27,7 @@ import { searchTasks } from '../../../src/store/search/task-search.js';
 import { untilNotes } from '../../support/turn-notes.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
+const timers = setUpTimers();
 
 const oneEach = { perKey: { maxInProgress: 1 } };
 
@@ -405,6 +407,8 @@ it('refuses priorities, keys and limits out of their bounds, by their paths', as
 });
 
 it('a queue without limits finds fewer tasks than are wanted with one packet, and reads no limit', async () => {
+  timers.set(steadyTransactions);
+  timers.hold('nextPoll');
   const queue = await makeQueue();
   await withoutJobs(spool.application, async () => {
     const packets = countStatements(spool.database, /, t\.payload FROM|leases_by_queue|INTO lanes/);
@@ -415,6 +419,7 @@ it('a queue without limits finds fewer tasks than are wanted with one packet, an
 });
 
 it('L3: a dequeue passes a thousand locked tasks of a lane in a few rounds', async () => {
+  timers.set(steadyTransactions);
   const queue = await makeQueue({ limits: oneEach });
   const ids = idsOf(await enqueueParked(queue, repeat(999, { limitKey: 'a' })));
   const lockAllButLast = `SELECT 1 FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (${ids.slice(0, -1).join()}) FOR UPDATE`;
@@ -474,6 +479,7 @@ it('R15: a parked task is counted and listed as scheduled after the clock steps 
 });
 
 it('L3: a dequeue reaches another key behind more tasks than one claim parks, and later claims park the rest', async () => {
+  timers.set(steadyTransactions);
   const queue = await makeQueue();
   for (let batch = 0; batch < 6; batch += 1)
     await here.enqueueBatch(queue, repeat(1_000, { limitKey: 'a', payload: 'a' }));

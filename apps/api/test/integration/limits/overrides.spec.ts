@@ -15,9 +15,11 @@ import {
   setUpReplicas,
   untilWaiting,
 } from '@spool/test-bed/support/task-calls.js';
+import { setUpTimers } from '@spool/test-bed/support/timers.js';
 import { pruneOverrides, summarizeEndedOverrides } from '../../../src/store/queues/overrides.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
+const timers = setUpTimers();
 
 afterEach(() => expectConsistent(spool));
 
@@ -133,6 +135,7 @@ describe('L10: a paused key', () => {
   });
 
   it('makes no claim of its queue take a lock of limits', async () => {
+    timers.hold('nextPoll');
     const queue = await makeQueue();
     await change(queue, 'pause');
     await enqueueKeys(queue, ['a', 'b']);

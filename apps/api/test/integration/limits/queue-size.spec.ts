@@ -2,6 +2,7 @@ import { describe, expect, it, jest } from '@jest/globals';
 import { newTask, queueBacklog } from '@spool/contracts';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { noBackoff, okOf, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
+import { setUpTimers, steadyTransactions } from '@spool/test-bed/support/timers.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
 import { PipelinedSession } from '../../../src/database/pipelined-session.js';
 import { EnqueueService } from '../../../src/features/tasks/enqueue.service.js';
@@ -9,6 +10,7 @@ import { findQueue } from '../../../src/store/queues/queues.js';
 import { testAuditContext } from '../../support/test-caller.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
+setUpTimers(steadyTransactions);
 
 const full = { status: 409, body: { code: 'queue_full' } };
 const send = (queue: string, task = {}, headers = {}) =>

@@ -1,8 +1,9 @@
-import { describe, expect, it } from '@jest/globals';
-import { byHand, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
+import { beforeEach, describe, expect, it } from '@jest/globals';
+import { byHand, countStatements, holdOpen, readRows } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
-import { hourMs, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
+import { hourMs, idsOf, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
+import { neverMs, setUpTimers } from '@spool/test-bed/support/timers.js';
 import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
 import { Database } from '../../../src/database/database.js';
 import { readInstallationNumbers } from '../../../src/store/monitoring/installation-numbers.js';
@@ -10,6 +11,7 @@ import { RoomWatch, steadyMs } from '../../../src/store/monitoring/room-watch.js
 import { problemReadsOf } from '../../support/problem-reads.js';
 
 const { spool, here } = setUpReplica();
+const timers = setUpTimers({ promptFactsMs: neverMs });
 /** Can date its reads back, so that a test need not wait until room has been unused for a while. */
 const watch = new (class extends RoomWatch {
   agoMs = 0;
@@ -52,6 +54,16 @@ const numbersAgo = async (queue: string, agoMs = steadyMs) => {
   return await numbersOf(queue).finally(() => (watch.agoMs = 0));
 };
 const minutesWaited = async (queue: string) => Math.floor((await numbersOf(queue)).oldestReadyAgeMs / 60_000);
+
+// Each read of problems covers all queues. Two earlier queues stay, so that a read can still confuse their keys.
+beforeEach(async () => {
+  const queues = await readRows(spool, 'SELECT id, name FROM queues ORDER BY id');
+  for (const { id, name } of queues.slice(0, -2)) {
+    const ids = idsOf(await readRows(spool, 'SELECT id FROM tasks WHERE queue_id = ?', [id]));
+    while (ids.length > 0) await here.delete(ids.splice(0, 1_000));
+    await spool.call('DELETE', `/v1/queues/${name}`);
+  }
+});
 
 describe('A queue without overrides', () => {
   it('costs no read of overrides and no look at a lock', async () => {
@@ -232,6 +244,7 @@ describe('The limits of a queue', () => {
     const [busy] = await Promise.all([kindsOf(queue), ...repeat(20).map(() => here.dequeue(queue))]);
     expect(busy).toEqual([]);
 
+    timers.set({ stuckLimitsMs: 200 });
     const frozen = await holdOpen(spool, `UPDATE rate_buckets SET claims = claims + 1 WHERE ${ofQueue}`, [
       queue,
     ]);

@@ -9,6 +9,7 @@ import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-call
 import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
 import { freshName, setUpSibling, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { hourMs, noBackoff, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { setUpTimers } from '@spool/test-bed/support/timers.js';
 import { QueueStatsRecorder } from '../../../src/core/transaction/stats-recorder.js';
 import { SendAlerts } from '../../../src/features/alerts/send-alerts.job.js';
 import { GroupDeadTasks } from '../../../src/features/dead-tasks/group-dead-tasks.job.js';
@@ -18,6 +19,7 @@ import { setUpPushes } from '../../support/push-calls.js';
 import { columnsWith, holdsMark, routesWith } from '../../support/text-search.js';
 
 const spool = setUpSpool({ environment: loopbackAllowed });
+setUpTimers({ maxSharedReadMs: 0 });
 const sibling = setUpSibling(spool);
 const [here, elsewhere] = [new TaskCalls(spool.call), new TaskCalls(sibling.call)];
 const operations = new OperationCalls(spool.call);

@@ -10,9 +10,11 @@ import {
   setUpReplicas,
   type TaskLease,
 } from '@spool/test-bed/support/task-calls.js';
+import { neverMs, setUpTimers } from '@spool/test-bed/support/timers.js';
 import { UrgentDatabase } from '../../../src/database/database.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
+const timers = setUpTimers();
 
 const nothing = { ready: 0, scheduled: 0, backoff: 0, waiting: 0, inProgress: 0, dead: 0, completed: 0 };
 
@@ -162,6 +164,8 @@ describe('A task deleted while a worker holds it', () => {
 
 describe('A deletion during another change', () => {
   it('R12: makes a keepalive that waited for it return task_not_found', async () => {
+    // An interrupted deletion would let the keepalive overtake it.
+    timers.set({ stallMs: neverMs, lockedLeaseMs: neverMs });
     const queue = await here.makeQueue();
     const { id } = await here.enqueue(queue);
     const held = await here.takeOne(queue);

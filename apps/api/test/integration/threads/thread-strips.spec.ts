@@ -6,10 +6,12 @@ import { eventually } from '@spool/test-bed/support/eventually.js';
 import { withoutJobs } from '@spool/test-bed/support/jobs.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { hourMs, repeat, setUpReplica, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { neverMs, productionTimes, setUpTimers } from '@spool/test-bed/support/timers.js';
 import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
 import { ActiveThreads } from '../../../src/features/threads/active-threads.js';
 
 const { spool, here } = setUpReplica();
+const timers = setUpTimers({ promptFactsMs: neverMs, maxSharedReadMs: 0 });
 
 const list = (query, calls = here) =>
   calls.read(threadStripPage, `/v1/thread-strips?${new URLSearchParams(query).toString()}`);
@@ -333,6 +335,7 @@ it('a limited key sees only the tasks of its queues, and no thread in which it h
 
 describe('While the facts of the problems are slow', () => {
   it('a replica that has never read them lists the running threads, and says that it may miss stuck ones', async () => {
+    timers.set(productionTimes);
     const { queue, threadId } = await makeThread();
     await enqueue(queue, threadId, ['charge']);
     await here.takeOne(queue);

@@ -14,6 +14,7 @@ import {
   setUpReplicas,
   untilWaiting,
 } from '@spool/test-bed/support/task-calls.js';
+import { productionTimes, setUpTimers, steadyTransactions } from '@spool/test-bed/support/timers.js';
 import { maxSharedPayloadBytes } from '../../../src/core/claim/main-lane.js';
 import { QueueBookmark } from '../../../src/store/claim/bookmarks.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
@@ -30,6 +31,7 @@ import { threadKeyOf } from '../../../src/store/threads/threads.js';
 import { testAuditContext, testCaller } from '../../support/test-caller.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
+const timers = setUpTimers(steadyTransactions);
 beforeAll(() => Promise.all(spool.applications().map((application) => stopJobs(application))));
 afterEach(() => void jest.restoreAllMocks());
 
@@ -300,8 +302,6 @@ describe('Claims of several queues', () => {
     'share a transaction despite a large max, as long as they find few tasks: %j',
     async (settings) => {
       const queues = await makeQueues(settings, settings, settings);
-      // Keeps what the replica has learned from expiring on a slow machine.
-      jest.spyOn(performance, 'now').mockReturnValue(performance.now());
       const callersWith = async (tasksInFirst) => {
         const [first, ...others] = queues;
         const ids = [...(await fill([first], repeat(tasksInFirst))), ...(await fill(others, [{}]))];
@@ -481,6 +481,7 @@ describe('Claims under limits', () => {
   it.each([...allowingThree, ['a breaker', { breaker: {} }], ['lookahead', { lookahead: 10 }]])(
     'take as many statements for eight queues with %s as for two',
     async (_, settings) => {
+      timers.hold('nextPoll');
       const statementsFor = async (count) => {
         const queues = await makeQueues(...repeat(count, settings));
         for (const queue of queues) await here.enqueueBatch(queue, repeat(2, keyed));
@@ -558,6 +559,7 @@ describe('Claims under limits', () => {
   });
 
   it('lock no limit after the limits are removed, and still find the parked tasks', async () => {
+    timers.hold('nextPoll');
     const [queue] = await makeQueues(perKey);
     const ids = idsOf(await here.enqueueBatch(queue, repeat(3, keyed)));
     await here.putQueue(queue, {});
@@ -584,6 +586,7 @@ describe('Claims under limits', () => {
       "SELECT 1 FROM rate_buckets WHERE queue_id = ? AND limit_key = '' FOR UPDATE",
       [transactions().cache.queueNamed(queues[0]).id],
     );
+    timers.set(productionTimes);
     const [blocked, beside] = queues.map((queue) => exchange(queue));
     expect([await beside.finally(() => other.end()), await blocked]).toEqual([[ids[1]], [ids[0]]]);
   });
@@ -624,6 +627,7 @@ describe('While another connection locks a row, the calls of other queues get th
     }
     const other = await lock(tasks[1]);
     const run = jest.spyOn(transactions(), 'run');
+    timers.set(productionTimes);
     const [before, blocked, behind] = tasks.map(call);
     // A dequeue skips locked rows, so it goes on even in the blocked queue.
     const beside = Promise.all([before, behind]).then(async (results) => [
@@ -644,6 +648,7 @@ describe('While another connection locks a row, the calls of other queues get th
     jest
       .spyOn(spool.application.app.get(UrgentDatabase), 'read')
       .mockRejectedValue(new Error('Unknown thread id'));
+    timers.set(productionTimes);
     const [blocked, beside] = [enqueue(queues[0], { threadId }), enqueue(queues[1])];
     expect(await beside.finally(() => other.end())).toMatchObject({ queue: queues[1] });
     expect(await blocked).toMatchObject({ phase: 'waiting' });
@@ -684,6 +689,7 @@ describe('While another connection locks one thread, a job goes on with the othe
       threadKeyOf(0, tasks[0].threadId),
     ]);
     const run = jest.spyOn(transactions(), 'run');
+    timers.set(productionTimes);
     await spool.application.app.get(job).run();
     const meanwhile = await Promise.all(tasks.map(isDone)).finally(() => other.end());
     expect(meanwhile).toEqual([false, true]);

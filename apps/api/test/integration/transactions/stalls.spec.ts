@@ -6,12 +6,14 @@ import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { withoutRecording } from '@spool/test-bed/support/statement-recorder.js';
 import { idsOf, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { neverMs, setUpTimers } from '@spool/test-bed/support/timers.js';
 import { Database } from '../../../src/database/database.js';
 import { KeepaliveService } from '../../../src/features/leases/keepalive.service.js';
 import { leaseKeyOf } from '../../../src/store/leases/leases.js';
 import { insertGeneratingAtEnd } from '../../../src/store/sql/generated-ids.js';
 
 const spool = setUpSpool();
+const timers = setUpTimers({ lockedLeaseMs: neverMs, lockedBesideExtendedMs: 50 });
 const here = new TaskCalls(spool.call);
 beforeAll(() => stopJobs(spool.application));
 afterEach(() => void jest.restoreAllMocks());
@@ -33,6 +35,7 @@ describe('A transaction', () => {
   });
 
   it('of batched calls is rolled back, with a logged error, when it stops sending statements', async () => {
+    timers.set({ maxIdleMs: 100 });
     const logger = { error: jest.fn() };
     const database = withoutRecording(new Database(spool.database.dataSource).logTo(logger));
     const insertRow = (sql) => sql.change('INSERT INTO notes VALUES (-1, 0)');

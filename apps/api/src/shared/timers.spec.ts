@@ -1,0 +1,19 @@
+import { expect, it } from '@jest/globals';
+import { times } from './timers.js';
+
+// A test that sets a time does not notice a wrong default.
+it('The times that tests can set have their values for production', () => {
+  expect(times).toEqual({
+    stallMs: 150,
+    separatedMs: 5_000,
+    fewTasksMs: 1_000,
+    maxIdleMs: 2_000,
+    commitCheckMs: 500,
+    lockedLeaseMs: 6_000,
+    lockedBesideExtendedMs: 1_000,
+    stuckLimitsMs: 2_000,
+    promptFactsMs: 300,
+    maxSharedReadMs: 5_000,
+    promptHangUpMs: 100,
+  });
+});
