@@ -240,7 +240,8 @@ export const openRequest = async (spool: TestSpool, path: string, body: unknown)
   if (!(serverSide instanceof Socket)) throw new Error('The request has no socket.');
   return {
     hangUp: async () => {
-      const noticed = once(serverSide, 'close');
+      // The service keeps a half-closed connection until it has responded, so `close` would come too late.
+      const noticed = once(serverSide, 'end');
       client.destroy();
       await noticed;
     },

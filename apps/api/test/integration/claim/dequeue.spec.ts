@@ -96,6 +96,7 @@ describe('A dequeue whose caller hangs up', () => {
     { what: 'a thread’s head', isThreaded: true },
     { what: 'a free task', isThreaded: false },
   ])('before the response leaves $what unchanged', async ({ isThreaded }) => {
+    timers.set(steadyTransactions);
     const queue = await here.makeQueue();
     const threadId = isThreaded ? freshName('thread') : null;
     const task = await here.enqueue(queue, { threadId });
@@ -121,6 +122,7 @@ describe('A dequeue whose caller hangs up', () => {
     const queue = await here.makeQueue();
     const waiting = { workerId: 'disconnected', waitMs: 20_000 };
     const request = await openRequest(spool, `/v1/queues/${queue}/dequeue`, waiting);
+    await untilWaiting(spool, queue);
     await request.hangUp();
     const { id } = await here.enqueue(queue);
     expect(await here.task(id)).toMatchObject({ state: 'ENQUEUED', phase: 'ready', attempt: 0 });
