@@ -7,6 +7,7 @@ import { expireLeases, lapseAtOnce, until } from '@spool/test-bed/support/eventu
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import {
+  hourMs,
   idsOf,
   leasesOf,
   noBackoff,
@@ -69,9 +70,11 @@ const together = async (makeCalls) => {
   return { results, callers };
 };
 
-/** Queues that this replica has read. */
+/** Queues that this replica has read. Their leases last, so that the job of a later test finds none lapsed. */
 const makeQueues = async (...settings) => {
-  const queues = await Promise.all(settings.map((one) => here.makeQueue({ backoff: noBackoff, ...one })));
+  const queues = await Promise.all(
+    settings.map((one) => here.makeQueue({ backoff: noBackoff, keepaliveTimeoutMs: hourMs, ...one })),
+  );
   for (const queue of queues) await here.delete([(await here.enqueue(queue)).id]);
   return queues;
 };
