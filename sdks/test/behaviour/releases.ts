@@ -1,0 +1,9 @@
+import type { Build } from '../support/builds.js';
+
+/** The oldest comes first. */
+export const releases: readonly Required<Build>[] = [
+  { name: '0.5.0', commit: '5ae7acbf', recording: '0.5.0' },
+  { name: '0.6.0', commit: 'cb30a0a4', recording: '0.6.0' },
+  // The libraries changed between the recording named 0.7.0 and this commit.
+  { name: '0.7.0', commit: '82200945', recording: '82200945' },
+];
