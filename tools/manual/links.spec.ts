@@ -52,11 +52,16 @@ const relativeLinksOf = (text: string): string[] =>
       .match(/(?<=\]\()[^\s)]+|(?<=\b(?:src|srcset|href)=")[^\s"]+|(?<=^\[[^\]\n]+\]: )\S+/gm) ?? []
   ).filter((link) => !/^[a-z]+:/i.test(link));
 
+const anchorsOfPages = new Map<string, string[]>();
+
 const resolves = (page: string, link: string): boolean => {
   const [file = '', anchor] = decodeURI(link).split('#');
   const target = file === '' ? page : path.join(path.dirname(page), file);
   if (target.startsWith('..') || !existsSync(path.join(root, target))) return false;
-  return anchor === undefined || !target.endsWith('.md') || anchorsOf(read(target)).includes(anchor);
+  if (anchor === undefined || !target.endsWith('.md')) return true;
+  const anchors = anchorsOfPages.get(target) ?? anchorsOf(read(target));
+  anchorsOfPages.set(target, anchors);
+  return anchors.includes(anchor);
 };
 
 describe('The check of links', () => {

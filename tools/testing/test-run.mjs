@@ -40,7 +40,15 @@ const proverMinutes = 1.25;
 /** Each file has its replicas, its database or its browser beside it. Three on two cores miss the deadlines that they test. */
 const workers = availableParallelism() > 2 ? 3 : 2;
 /** Jest's workers leak memory from file to file. */
-const workerMemory = '1200MB';
+const workerMemory = '1600MB';
+/** Tests make much garbage, and no core is free to collect it in the background. */
+const heapOptions = [
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=64',
+  '--initial-old-space-size=800',
+  '--single-threaded-gc',
+  '--no-flush-bytecode',
+];
 const slowestCount = 10;
 const failureLineCount = 8;
 
@@ -123,7 +131,7 @@ export async function runJest(projects, patterns, { root, directory, servers, si
   const report = path.join(directory, 'report.json');
   rmSync(report, { force: true });
   const command = [
-    '--min-semi-space-size=32',
+    ...heapOptions,
     '--disable-warning=ExperimentalWarning',
     path.join(root, 'node_modules', 'jest', 'bin', 'jest.js'),
     '--selectProjects',

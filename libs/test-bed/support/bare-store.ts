@@ -14,7 +14,7 @@ import { Database } from '@spool/api/database/database.js';
 import { prepareDatabase } from '@spool/api/database/prepare-database.js';
 import { systemCaller } from '@spool/api/shared/caller.js';
 import { createQueue, lockQueueShared } from '@spool/api/store/queues/queues.js';
-import { createTestDatabase, type TestDatabase } from './spool.js';
+import { createMigratedDatabase, type TestDatabase } from './spool.js';
 
 /** A task that a test enqueues. */
 export interface PlainTask {
@@ -54,7 +54,7 @@ export class BareStore {
 
   /** Migrates a new database with the queue `orders`, and connects to it. */
   async start(): Promise<void> {
-    const testDatabase = await createTestDatabase();
+    const testDatabase = await createMigratedDatabase();
     const { url } = testDatabase;
     await prepareDatabase({
       server: { url },

@@ -9,6 +9,7 @@ import { generateApiKey, writeApiKey } from '@spool/api/shared/credentials.js';
 import { type Config, readConfig } from '@spool/api/config/config.js';
 import { createApplication, type SpoolApplication } from '@spool/api/create-application.js';
 import { Database, UrgentDatabase } from '@spool/api/database/database.js';
+import { createMigratedTables } from './migrated-tables.js';
 import { recordStatements, withoutRecording } from './statement-recorder.js';
 
 let used = 0;
@@ -71,6 +72,13 @@ export const createTestDatabase = async (): Promise<TestDatabase> => {
   const url = new URL(server);
   url.pathname = `/${name}`;
   return { url: url.href, drop: () => run(server, `DROP DATABASE IF EXISTS ${name}`) };
+};
+
+/** Creates a database for a test that is not about the migrations. On OceanBase, they begin with a baseline anyway. */
+export const createMigratedDatabase = async (): Promise<TestDatabase> => {
+  const database = await createTestDatabase();
+  if (!isOceanBase()) await createMigratedTables(database.url);
+  return database;
 };
 
 /** The password of the operator `admin` in tests. */
@@ -140,7 +148,7 @@ const startOne = async (config: Config, apiKey: string): Promise<TestSibling> =>
 
 /** Starts an installation with a new database and a known API key. Close it in `afterAll`. */
 export const startSpool = async (options: TestSpoolOptions = {}): Promise<TestSpool> => {
-  const testDatabase = await createTestDatabase();
+  const testDatabase = await createMigratedDatabase();
   const dataDirectory = await mkdtemp(path.join(tmpdir(), 'spool-test-'));
   const apiKey = writeApiKey(generateApiKey());
   const config = configFor({

@@ -38,6 +38,16 @@ configureGlobal({ seed: readTestSeed() });
 process.setSourceMapsEnabled(true);
 register('./source-hooks.mjs', import.meta.url);
 
+/** Jest's test runner needs these packages. It would compile them again for each file, which takes a tenth of a second. */
+const sharedPackages = new Set([
+  '@jest/expect',
+  'jest-each',
+  'jest-matcher-utils',
+  'jest-message-util',
+  'jest-snapshot',
+  'pretty-format',
+]);
+
 let fileCount = 0;
 
 export default class SharedRuntime extends Runtime {
@@ -51,6 +61,18 @@ export default class SharedRuntime extends Runtime {
       );
     const server = readTestServers().find(({ kind }) => kind === parameters[0].globals['serverKind']);
     Object.assign(process.env, server?.environment);
+  }
+
+  /**
+   * @override
+   * @template Module
+   * @param {string} from
+   * @param {string} [name]
+   * @returns {Module}
+   */
+  requireInternalModule(from, name) {
+    if (name === undefined || !sharedPackages.has(name)) return super.requireInternalModule(from, name);
+    return /** @type {Module} */ (createRequire(from)(name));
   }
 
   /**
