@@ -126,8 +126,8 @@ export default {
         ? [`<rootDir>/apps/api/test/integration/*/!(${ofInnodb.join('|')}).spec.ts`]
         : []),
     ]),
-    ...onServers('plans', { kinds: eachServer, setup: 'plans' }, [
-      '<rootDir>/apps/api/test/plans/**/*.spec.ts',
+    ...onServers('plans', { kinds: eachServer, setup: 'servers' }, [
+      '<rootDir>/apps/api/test/plans/statement-plans.spec.ts',
     ]),
     ...Object.entries(subjects).flatMap(([name, patterns]) =>
       onServers(

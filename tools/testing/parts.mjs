@@ -3,6 +3,7 @@ export const subjects = {
   api: [
     'apps/api/test/!(integration|compatibility|oceanbase|plans|size)/*.spec.ts',
     'apps/api/test/compatibility/!(*.integration).spec.ts',
+    'apps/api/test/plans/statement-list.spec.ts',
   ],
   client: ['libs/client/test/service/*.spec.ts'],
   cli: ['apps/cli/test/*.spec.ts'],

@@ -1,24 +1,23 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { appendFileSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { DataSource, Logger } from 'typeorm';
 import type { Database } from '@spool/api/database/database.js';
 import { HexBytes } from '@spool/api/database/statement-text.js';
 import { isPreferred, type RankedSample, rankSample, type Sample } from './statement-samples.js';
 
-/** A statement and the parameters with which it was sent. */
-export interface RecordedStatement {
-  readonly text: string;
-  readonly parameters: readonly unknown[];
-}
-
 const countPlaceholders = (text: string): number => text.split('?').length - 1;
 
-/** The statement without its repetitions: the rows of VALUES and the parts of a UNION count once. */
-const shapeOf = (text: string): string =>
+/**
+ * The statement without its repetitions: the rows of VALUES and the parts of a UNION count once. A server may plan many
+ * alternatives in another way than a few, so those are two shapes.
+ */
+export const shapeOf = (text: string): string =>
   text
     .replaceAll(/(\((?:[^()]|\([^()]*\))*\))(?:, ?\1)+/g, '$1')
-    .replaceAll(/(\(?SELECT .+?)(?: UNION ALL ?\1)+/g, '$1');
+    .replaceAll(/(\([^()]*\))(?: OR \1){30,}/g, '$1 OR many')
+    .replaceAll(/(\([^()]*\))(?: OR \1)+/g, '$1 OR a few')
+    .replaceAll(/((?:\( ?)?SELECT .+?)(?: UNION ALL ?\1)+/g, '$1');
 
 const encode = (value: unknown): unknown => {
   if (value instanceof HexBytes) return { bytes: value.digits };
@@ -28,12 +27,11 @@ const encode = (value: unknown): unknown => {
   return Array.isArray(value) ? value.map(encode) : value;
 };
 
-const decode = (value: unknown): unknown => {
-  if (Array.isArray(value)) return value.map(decode);
-  if (typeof value !== 'object' || value === null) return value;
-  if ('bytes' in value && typeof value.bytes === 'string') return Buffer.from(value.bytes, 'hex');
-  return 'time' in value && typeof value.time === 'number' ? new Date(value.time) : value;
-};
+export const sampleOf = (text: string, parameters: readonly unknown[]): Sample => ({
+  text,
+  parameters: parameters.map(encode),
+  sentAtMs: Date.now(),
+});
 
 interface PacketPart {
   readonly text: string;
@@ -77,7 +75,7 @@ export const recordStatements = (dataSource: DataSource): void => {
       if (byHand.getStore() === true) return;
       const left: unknown[] = Array.isArray(parameters) ? [...parameters] : [];
       for (const { text, shape, placeholders } of splitPacket(packet)) {
-        const sample = { text, parameters: left.splice(0, placeholders).map(encode) };
+        const sample = sampleOf(text, left.splice(0, placeholders));
         if (keepIfBest(recorded, shape, sample)) appendFileSync(file, `${JSON.stringify(sample)}\n`);
       }
     },
@@ -101,17 +99,15 @@ export const withoutRecording = (database: Database): Database =>
   });
 
 /** Reads what a test run recorded, the best sample of each shape of a statement. */
-export const readRecordedStatements = (): RecordedStatement[] => {
+export const readRecordedSamples = (): Sample[] => {
   const directory = process.env['SPOOL_TEST_STATEMENTS'];
   if (directory === undefined) throw new Error('SPOOL_TEST_STATEMENTS names the folder of a test run.');
   const best = new Map<string, RankedSample>();
-  for (const file of readdirSync(directory)) {
-    for (const line of readFileSync(path.join(directory, file), 'utf8').trimEnd().split('\n')) {
+  for (const file of existsSync(directory) ? readdirSync(directory) : []) {
+    for (const line of readFileSync(path.join(directory, file), 'utf8').split('\n').slice(0, -1)) {
       const sample = JSON.parse(line) as Sample;
       keepIfBest(best, shapeOf(sample.text), sample);
     }
   }
-  return [...best.values()]
-    .map(({ text, parameters }) => ({ text, parameters: parameters.map(decode) }))
-    .toSorted((left, right) => (left.text < right.text ? -1 : 1));
+  return [...best.values()].map(({ text, parameters, sentAtMs }) => ({ text, parameters, sentAtMs }));
 };

@@ -4,6 +4,7 @@
 export interface Sample {
   readonly text: string;
   readonly parameters: readonly unknown[];
+  readonly sentAtMs: number;
 }
 
 type Key = readonly (number | string)[];
@@ -52,7 +53,7 @@ const steadyPartOf = (leaf: unknown): number | string => {
  * A blank parameter selects nothing, and a list of one becomes a lookup of a constant, so both hide a bad plan. After
  * that the smallest sample wins: it is allowed the fewest reads, and the lowest ids are those of the filled tables.
  */
-export const rankSample = ({ text, parameters }: Sample): RankedSample => {
+export const rankSample = ({ text, parameters, sentAtMs }: Sample): RankedSample => {
   const values = parameters.map(unpack);
   const leaves = leavesOf(values);
   const rank = [
@@ -64,7 +65,7 @@ export const rankSample = ({ text, parameters }: Sample): RankedSample => {
     ...leaves.map(steadyPartOf),
     ...leaves.map((leaf) => Number(memberOf(leaf, 'time') ?? 0)),
   ];
-  return { text, parameters, rank };
+  return { text, parameters, sentAtMs, rank };
 };
 
 /** Whether the plan tests prefer the first sample to the second. */

@@ -1,14 +1,15 @@
+// @slow It fills every table with 20,000 rows.
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { BareStore } from '@spool/test-bed/support/bare-store.js';
 import { fillTables } from '@spool/test-bed/support/filled-tables.js';
-import { traitsOf } from '../../src/database/server/kinds.js';
 import { threadKeyOf } from '../../src/store/threads/threads.js';
 import '@spool/test-bed/support/spool.js';
-import { countRowsLookedAt, explain, readPlan } from '../support/query-plan.js';
-import {
-  readRecordedStatements,
-  type RecordedStatement,
-} from '@spool/test-bed/support/statement-recorder.js';
+import { readRecordedSamples } from '@spool/test-bed/support/statement-recorder.js';
+import type { Sample } from '@spool/test-bed/support/statement-samples.js';
+import { countRowsLookedAt, explain, readPlan, type RecordedStatement } from '../support/query-plan.js';
+import { findUnlisted, readList, renewList, statementOf, writeList } from './statement-list.js';
+import { sampleRareStatements } from './rare-statements.js';
+import { readStoreTexts } from './store-texts.js';
 
 const few = 3;
 const many = 20_000;
@@ -39,25 +40,41 @@ const withExistingKeys = ({ text, parameters }: RecordedStatement): RecordedStat
   return { text, parameters: parameters.map(replace) };
 };
 
-const isPlanned = ({ text }: RecordedStatement): boolean =>
-  /^(SELECT|WITH|UPDATE|DELETE|INSERT|REPLACE|\()/.test(text);
 const takesLocks = ({ text }: RecordedStatement): boolean =>
   !/^(SELECT|WITH|\()/.test(text) || /FOR UPDATE|FOR SHARE|LOCK IN SHARE MODE/.test(text);
 /** A statement that may read a whole table or index names the reason in a comment. */
 const mayScan = ({ text }: RecordedStatement): boolean => text.includes('/* scan:');
 
-/** A statement may have been recorded on the other kind of server, which names itself by other variables. */
-const withOwnIdentity = ({ text, parameters }: RecordedStatement): RecordedStatement => {
-  const [own, other] =
-    process.env['SPOOL_TEST_SERVER'] === 'mysql'
-      ? [traitsOf.mysql, traitsOf.mariadb]
-      : [traitsOf.mariadb, traitsOf.mysql];
-  return { text: text.replaceAll(other.identity, own.identity), parameters };
-};
+const sent = [...(await sampleRareStatements()), ...readRecordedSamples()];
+if (process.env['SPOOL_RECORD_STATEMENTS'] !== undefined)
+  writeList(renewList(readList(), sent, readStoreTexts()));
+const listed = readList();
+/** Code can join the same texts into a new statement, which only the other tests of this run can show. */
+const unlisted = findUnlisted(listed, sent);
 
-const statements = readRecordedStatements().filter(isPlanned).map(withOwnIdentity).map(withExistingKeys);
-const named = (chosen: readonly RecordedStatement[]): (readonly [string, RecordedStatement])[] =>
-  chosen.map((statement) => [statement.text, statement]);
+const serverKind = process.env['SPOOL_TEST_SERVER'] === 'mysql' ? 'mysql' : 'mariadb';
+const startedAtMs = Date.now();
+const boundedOf = (samples: readonly Sample[]): RecordedStatement[] =>
+  samples
+    .filter((sample) => !mayScan(sample))
+    .map((sample) => withExistingKeys(statementOf(sample, serverKind, startedAtMs)));
+const bounded = boundedOf(listed);
+
+/** One test for each listed statement, and a single test for all others, so that every run has the same tests. */
+const testEach = (
+  title: string,
+  applies: (statement: RecordedStatement) => boolean,
+  check: (statement: RecordedStatement) => Promise<void>,
+): void => {
+  for (const statement of bounded.filter(applies)) it(`${title}: ${statement.text}`, () => check(statement));
+
+  it(`${title}: each statement of this run that the list lacks`, async () => {
+    const faults: string[] = [];
+    for (const statement of boundedOf(unlisted).filter(applies))
+      await check(statement).catch((error) => faults.push(`${statement.text}\n${error.message}`));
+    expect(faults).toEqual([]);
+  });
+};
 
 const countValues = (value: unknown): number => {
   if (Array.isArray(value)) return value.reduce<number>((sum, one) => sum + countValues(one), 0);
@@ -92,6 +109,17 @@ const countRows = async (statement: RecordedStatement): Promise<number> => {
     if (error instanceof Error && error.message.includes('Duplicate entry')) return 0;
     throw error;
   }
+};
+
+const expectNoOtherLocks = async (statement: RecordedStatement): Promise<void> => {
+  const { steps, sorts } = await planOf(statement);
+  expect(sorts).toBe(false);
+  expect(steps.filter(({ isFullScan, index }) => isFullScan || index === null)).toEqual([]);
+};
+
+const expectFewReads = async (statement: RecordedStatement): Promise<void> => {
+  const allowed = rowsLookedAtPerRow * rowsAskedFor(statement) + rowsLookedAtBeside;
+  expect(await countRows(statement)).toBeLessThanOrEqual(allowed);
 };
 
 describe('The plan of a statement', () => {
@@ -137,19 +165,10 @@ describe.each([0, few, many])('with %d rows in each table', (rows) => {
 
   afterAll(() => store.close());
 
-  const bounded = statements.filter((statement) => !mayScan(statement));
-
-  it.each(named(bounded.filter(takesLocks)))('locks no other rows: %s', async (_text, statement) => {
-    const { steps, sorts } = await planOf(statement);
-    expect(sorts).toBe(false);
-    expect(steps.filter(({ isFullScan, index }) => isFullScan || index === null)).toEqual([]);
-  });
+  testEach('locks no other rows', takesLocks, expectNoOtherLocks);
 
   if (rows === many) {
-    it.each(named(bounded))('reads few rows: %s', async (_text, statement) => {
-      const allowed = rowsLookedAtPerRow * rowsAskedFor(statement) + rowsLookedAtBeside;
-      expect(await countRows(statement)).toBeLessThanOrEqual(allowed);
-    });
+    testEach('reads few rows', () => true, expectFewReads);
 
     it('counts every row that a search without an index reads', async () => {
       const statement = { text: 'SELECT t.id FROM tasks t WHERE t.payload_bytes = ?', parameters: [0] };
@@ -176,8 +195,4 @@ describe.each([0, few, many])('with %d rows in each table', (rows) => {
 it('a parameter that only looks like a list requests one row', () => {
   const parameters = ['[1.5,9007199254740993]', '[urgent] Call back', '[1,2,3]'];
   expect(rowsAskedFor(withExistingKeys({ text: 'INSERT INTO tasks VALUES ?', parameters }))).toBe(5);
-});
-
-it('the run has recorded statements of the service', () => {
-  expect(statements.length).toBeGreaterThan(0);
 });

@@ -1,0 +1,68 @@
+/** Statements that the tests send only rarely, or from a replica in another process, where nothing records them. */
+import { sampleOf } from '@spool/test-bed/support/statement-recorder.js';
+import type { Sample } from '@spool/test-bed/support/statement-samples.js';
+import type { Sql } from '../../src/database/pipelined-session.js';
+import { findSealedIdToken } from '../../src/store/access/sessions.js';
+import { insertProviderSignIn } from '../../src/store/access/sign-ins.js';
+import { renewLease, settleMessage, storeWorking } from '../../src/store/alerts/alert-channels.js';
+import { findFirstDue } from '../../src/store/claim/bookmarked-reads.js';
+import { findQueuesWithLanes } from '../../src/store/claim/idle-queues.js';
+import { indexStart } from '../../src/store/claim/ready-index.js';
+import { reportSlowQueues } from '../../src/store/claim/slow-queues.js';
+import {
+  deleteMissingCommit,
+  readMissingCommits,
+  storeMissingCommit,
+} from '../../src/store/failover/missing-commits.js';
+import { lockPrimary, storeLoss, storePrimary } from '../../src/store/failover/primary-server.js';
+import { raiseIds } from '../../src/store/failover/raise-ids.js';
+import { countJoinCauses } from '../../src/store/joins/join-causes.js';
+import { withLapseStopper } from '../../src/store/leases/stoppers.js';
+import { readFillings } from '../../src/store/monitoring/queue-losses.js';
+import { selectOperationTasks } from '../../src/store/operations/operation-tasks.js';
+import { listPushSecrets, storeRefusal } from '../../src/store/push/push-targets.js';
+import { findFinishedByExpiry } from '../../src/store/tasks/expired-tasks.js';
+import { lockEarliestOthers } from '../../src/store/threads/earliest-members.js';
+import { threadKeyOf } from '../../src/store/threads/threads.js';
+import { statementsOf } from '../support/query-plan.js';
+
+const sendAll = async (sql: Sql): Promise<void> => {
+  const nowMs = Date.now();
+  const commit = { marker: Buffer.alloc(16, 1), atMs: nowMs };
+  const channel = { name: 'on-call', messageId: 'message' };
+  const tasks = { ready: 1, scheduled: 0, backoff: 0, waiting: 0, in_progress: 0 };
+  // Some functions send their next statement only after a certain response.
+  const responding = (method: 'rows' | 'change', response: unknown): Sql => ({
+    ...sql,
+    [method]: (text, parameters) => sql[method](text, parameters).then(() => response),
+  });
+
+  await findSealedIdToken(sql, Buffer.alloc(32, 1));
+  await insertProviderSignIn({ ...sql, manager: { insert: () => undefined } }, Buffer.alloc(32, 1), {});
+  renewLease(sql, channel, 1_000);
+  settleMessage(sql, channel, { delivered: true, error: null }, 0);
+  storeWorking(sql, channel.name);
+  await findFirstDue(sql, 1, indexStart);
+  await findQueuesWithLanes(sql, [1, 2]);
+  await reportSlowQueues(sql, new Map([[1, { readMs: 5 }]]));
+  storeMissingCommit(sql, commit, nowMs);
+  await readMissingCommits(sql);
+  await deleteMissingCommit(sql, commit);
+  lockPrimary(sql);
+  storePrimary(sql, { server: 'standby', term: 2 }, 'db-2:3306', 1n);
+  storeLoss(sql, commit, nowMs);
+  await raiseIds(responding('change', { affectedRows: 1, insertId: '1' }), 1n, nowMs);
+  await countJoinCauses(responding('rows', [{ id: '5000' }]), 'tasks', '1', 50);
+  await withLapseStopper(sql, async () => undefined);
+  await readFillings(sql, [{ id: 1, tasks, limits: { maxLive: 1 } }], nowMs);
+  await selectOperationTasks(sql, { operationId: '1', outcome: 'failed', afterPlace: 1, rows: 20 });
+  await listPushSecrets(sql);
+  storeRefusal(sql, 1, 'The address is private.');
+  await findFinishedByExpiry(sql, [1, 2], { bounds: [], limit: 20 });
+  await lockEarliestOthers(sql, [{ threadKey: threadKeyOf(0, 'thread-3'), excludedIds: ['1'], fromMs: 0 }]);
+};
+
+export const sampleRareStatements = async (): Promise<Sample[]> =>
+  (await statementsOf(sendAll)).map(({ text, parameters }) =>
+    sampleOf(text.replaceAll(/\s+/g, ' ').trim(), parameters),
+  );
