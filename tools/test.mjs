@@ -1,19 +1,18 @@
 /**
- * `npm test`: lint, types, format and build; the unit tests; the chart, the Compose files and the workflow where their
- * programs are found; the integration tests on one database server, with the query plans of the statements they send;
- * and the tests of HTTP, the client, the command line, the manual and the console. It starts what it needs and stops
- * what it started.
+ * `npm test`: the build; the unit tests; the integration tests on one database server; and the tests
+ * of HTTP, the client, the command line, the manual and the console. It starts what it needs and stops what it started.
  *
- * `npm run test:all` adds the files marked `// @slow` or `// @nightly`, the integration tests on every server that is
- * found, and the short form of `npm run prove`. With `--rest`, it runs only those files and the prover.
+ * `npm run test:all` adds the format, the linter and the type checker; the chart, the Compose files and the workflow where
+ * their programs are found; the slow and nightly tests; the integration tests and the query plans on every server that
+ * is found; and the short form of `npm run prove`. With `--rest`, it runs only the slower tests and the prover.
  *
  * `node tools/test.mjs integration queues` runs one part, and in it the files whose path matches. Commas separate several
- * parts, and `--pace quick,slow` runs only the files of these paces.
+ * parts, and `--pace quick,slow` runs only the tests of these paces.
  */
 import './system/system-check.mjs';
-import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { checkSources } from './checks/source-checks.mjs';
 import { describeDeploymentCoverage, findDeploymentPrograms } from './deployment/programs.mjs';
 import { findBrowser } from './system/find-program.mjs';
 import { prepareLanguages } from './testing/languages/install.mjs';
@@ -21,7 +20,7 @@ import { prepareBuild, preparePackages } from './build/prepare.mjs';
 import { findTestServers } from './private-database/find-server.mjs';
 import { listenForStop } from './system/processes.mjs';
 import { groupsOfParts, subjects } from './testing/parts.mjs';
-import { paces as allPaces } from './testing/pragmas.mjs';
+import { paces as allPaces } from './testing/paces.mjs';
 import { oceanBaseParts, testOceanBase } from './testing/seekdb/test.mjs';
 import { installKubernetes } from './testing/servers/install-conda.mjs';
 import { makeTestDirectory, removeTestDirectory } from './testing/test-directory.mjs';
@@ -29,7 +28,6 @@ import {
   formatFailures,
   formatParts,
   formatSlowest,
-  runCheck,
   runJest,
   runProver,
   sumParts,
@@ -49,10 +47,14 @@ import {
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const testParts = ['unit', 'integration', ...Object.keys(subjects)];
-const quickParts = ['checks', 'deployment', ...testParts];
+/** The demo and the benchmark have no quick tests. */
+const quickParts = testParts.filter((part) => part !== 'programs');
+const checkParts = ['checks', 'deployment'];
 /** `package` and `size` take too long for every change, and the parts after them need more than Node. */
 const allParts = [
-  ...quickParts,
+  ...checkParts,
+  ...testParts,
+  'plans',
   'prove',
   'package',
   'size',
@@ -63,13 +65,10 @@ const allParts = [
   ...oceanBaseParts,
 ];
 const partsOnOneServer = [...Object.keys(subjects), 'package', 'languages', 'sdks', 'keycloak'];
-const partsOnServers = ['integration', 'size', ...partsOnOneServer];
-/** Leaves out the integration tests of the other server. The query plans and the prover still use both. */
+const partsOnEachServer = ['integration', 'size'];
+const partsOnServers = [...partsOnEachServer, 'plans', ...partsOnOneServer];
+/** The only kind of server that the tests use. The prover still uses both. */
 const integrationServer = process.env['SPOOL_TEST_INTEGRATION_SERVER'];
-/** Each thread of the linter resolves the same types again, and the type checker needs the other cores. */
-const lintThreads = Math.ceil(availableParallelism() / 2);
-/** The type checker is a Go program, which takes less time if it collects garbage less often. */
-const checkerVariables = { GOGC: '400' };
 
 /** @param {string} message */
 const report = (message) => console.log(message);
@@ -89,7 +88,7 @@ function parseOptions(options) {
   const paces = values.pace?.split(',') ?? allPaces.filter((pace) => !values.rest || pace !== 'quick');
   const isAll = names === 'all' && patterns.length === 0;
   const parts = isAll
-    ? [...(values.rest ? testParts : quickParts), 'prove']
+    ? [...(values.rest ? [] : checkParts), ...testParts, 'prove']
     : (names ?? '').split(',').flatMap((name) => groupsOfParts.get(name) ?? name);
   if (
     parts.every((part) => allParts.includes(part)) &&
@@ -105,44 +104,48 @@ function parseOptions(options) {
 const isQuick = ({ paces }) => paces.join() === 'quick';
 
 /**
- * @param {Context} context
- * @returns {Promise<PartResult[]>}
+ * Only the integration tests and the tests of size are worth a second server, and not in `npm test`.
+ *
+ * @param {Selection} selection
  */
-async function runChecks(context) {
-  const format = runCheck('format', ['oxfmt', '--check'], context);
-  // The linter follows imports of other projects into their `dist` folders, so it waits until the build has written them.
-  const build = await runCheck('build', ['nx', 'run-many', '-t', 'build'], context);
-  const others = await Promise.all([
-    runCheck('types', ['nx', 'run-many', '-t', 'typecheck'], { ...context, variables: checkerVariables }),
-    // One run for all projects reads the types of shared packages once.
-    runCheck('lint', ['oxlint'], { ...context, variables: { GOMAXPROCS: String(lintThreads) } }),
-    format,
-  ]);
-  return [build, ...others];
+async function chooseServers(selection) {
+  const found = await findTestServers();
+  if (found.length === 0) throw new Error(serverAdvice);
+  const required = (process.env['SPOOL_TEST_REQUIRED_SERVERS'] ?? '').split(',').filter(Boolean);
+  if (integrationServer !== undefined) required.push(integrationServer);
+  const absent = required.filter((kind) => !found.some((server) => server.kind === kind));
+  if (absent.length > 0) throw new Error(`A required server is missing: ${absent.join(', ')}.`);
+  const needsEach = !isQuick(selection) && partsOnEachServer.some((part) => selection.parts.has(part));
+  return found
+    .filter(({ kind }) => !selection.parts.has('integration') || (integrationServer ?? kind) === kind)
+    .sort((left, right) => left.kind.localeCompare(right.kind))
+    .slice(0, needsEach ? undefined : 1);
 }
 
 /**
- * Runs the tests of one or several parts, then the query plans of the statements that a whole integration run recorded.
+ * Runs the tests of one or several parts. The query plans come last, because they include what the other tests have sent.
  *
  * @param {Selection & { deployments: string[] }} selection
  * @param {Context} context
  * @returns {Promise<{ parts: PartResult[], files: FileResult[] }>}
  */
 async function runTests({ parts, patterns, paces, deployments }, context) {
-  const onServers = partsOnServers.filter((part) => parts.has(part));
+  const onServers = partsOnServers.filter((part) => part !== 'plans' && parts.has(part));
   const projects = onServers.flatMap((part) =>
     context.servers
-      .filter(({ kind }) => part !== 'integration' || (integrationServer ?? kind) === kind)
-      .slice(0, isQuick({ paces }) || partsOnOneServer.includes(part) ? 1 : undefined)
+      .slice(0, partsOnOneServer.includes(part) ? 1 : undefined)
       .map(({ kind }) => `${part} ${kind}`),
   );
   projects.push(...deployments.map((name) => `deployment ${name}`));
   if (parts.has('kubernetes')) projects.push('deployment kubernetes');
   if (parts.has('unit')) projects.unshift('unit');
-  if (projects.length === 0) return { parts: [], files: [] };
   const isSequential = parts.has('size') || parts.has('sdks');
-  const tests = await runJest(projects, patterns, { ...context, paces, isSequential });
-  if (!parts.has('integration') || patterns.length > 0) return tests;
+  const tests =
+    projects.length === 0
+      ? { parts: [], files: [] }
+      : await runJest(projects, patterns, { ...context, paces, isSequential });
+  const isWhole = parts.has('integration') && patterns.length === 0 && !isQuick({ paces });
+  if (!isWhole && !parts.has('plans')) return tests;
   const planProjects = context.servers.map(({ kind }) => `plans ${kind}`);
   const plans = await runJest(planProjects, [], context);
   return { parts: [...tests.parts, ...plans.parts], files: [...tests.files, ...plans.files] };
@@ -175,12 +178,7 @@ async function test(options) {
   if (parts.has('kubernetes')) await installKubernetes(signal);
   const needsServers = partsOnServers.some((part) => parts.has(part));
   const isOnOceanBase = oceanBaseParts.some((part) => parts.has(part));
-  const found = needsServers ? await findTestServers() : [];
-  if (needsServers && found.length === 0) throw new Error(serverAdvice);
-  const required = (process.env['SPOOL_TEST_REQUIRED_SERVERS'] ?? '').split(',').filter(Boolean);
-  if (integrationServer !== undefined) required.push(integrationServer);
-  const absent = required.filter((kind) => needsServers && !found.some((server) => server.kind === kind));
-  if (absent.length > 0) throw new Error(`A required server is missing: ${absent.join(', ')}.`);
+  const chosen = needsServers ? await chooseServers(selection) : [];
   const deployments = parts.has('deployment') ? findDeploymentPrograms() : [];
   if (parts.has('deployment') && parts.size === 1 && deployments.length === 0)
     throw new Error(describeDeploymentCoverage(deployments));
@@ -189,15 +187,17 @@ async function test(options) {
   const startedAt = performance.now();
   const directory = makeTestDirectory();
   try {
-    const databases = startDatabases(found, { directory, browser });
-    const checks = parts.has('checks') ? runChecks({ root, directory, servers: [], signal }) : [];
-    const [{ servers, kill }, checked] = await Promise.all([databases, checks]);
-    // A whole part starts so many replicas that the bundles are worth their build.
-    if (selection.patterns.length === 0 && (needsServers || isOnOceanBase)) {
-      await prepareBuild(root, { signal });
-      Object.assign(process.env, bundledPrograms);
-    }
+    // The slower tests of a whole part start so many replicas that the bundles are worth their build.
+    const usesBundles =
+      selection.patterns.length === 0 && !isQuick(selection) && (needsServers || isOnOceanBase);
+    const build = usesBundles || parts.has('checks') ? prepareBuild(root, { signal }) : undefined;
+    const databases = startDatabases(chosen, { directory, browser });
+    // After a failed build, the removal of the directory can end only the servers that have started.
+    await Promise.allSettled([databases, build]);
+    const [{ servers, kill }] = await Promise.all([databases, build]);
+    if (usesBundles) Object.assign(process.env, bundledPrograms);
     const context = { root, directory, servers, signal };
+    const checked = parts.has('checks') ? await checkSources(context) : [];
     const tests = isOnOceanBase
       ? await testOceanBase(selection, context)
       : await runThenKill(() => runTests({ ...selection, deployments }, context), kill);
@@ -207,12 +207,11 @@ async function test(options) {
     const results = [...checked, ...tests.parts, ...proved];
     if (tests.files.length > 0) report(`\n${formatSlowest(tests.files)}\n${formatFailures(tests.files)}`);
     if (needsServers) report(`\n${describeCoverage(servers)}`);
-    if (parts.has('integration') && integrationServer !== undefined)
-      report(`The integration tests ran on ${integrationServer} only.`);
     if (parts.has('deployment')) report(describeDeploymentCoverage(deployments));
     if (parts.has('cli') && selection.paces.includes('nightly') && !process.env['SPOOL_TEST_POSTGRES'])
       report('Not covered: `spool relay` on PostgreSQL. Set SPOOL_TEST_POSTGRES=/path/to/postgres.');
-    if (isQuick(selection)) report('`npm run test:all` adds the slow tests and the prover.');
+    if (isQuick(selection))
+      report('`npm run test:all` adds the linter, the type checker, the slower tests and the prover.');
     const minutes = ((performance.now() - startedAt) / 60_000).toFixed(1);
     const { passed, failed } = sumParts(results);
     report(`\n${formatParts(results)}\n\nTook ${minutes} minutes.\n\n${passed} passed, ${failed} failed`);

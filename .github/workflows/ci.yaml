@@ -43,6 +43,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # The step `behaviour` builds earlier releases from the history.
+          fetch-depth: ${{ matrix.step == 'behaviour' && '0' || '1' }}
       - uses: actions/setup-node@v5
         with:
           node-version: 20

@@ -75,7 +75,7 @@ export async function startPrivateDatabase({ directory, server, port, options = 
   return startDisposableDatabase(changed, {
     directory,
     options,
-    ...(existsSync(templates) ? { templates } : {}),
+    ...(templates !== '' && existsSync(path.join(templates, found.kind)) ? { templates } : {}),
     ...(port === undefined ? {} : { port }),
   });
 }

@@ -11,20 +11,11 @@ const supportOfPackages = /** @type {const} */ ([
 
 /**
  * @param {string} file
- * @param {'builds' | 'installs' | 'slow' | 'nightly'} name
+ * @param {'builds' | 'installs' | 'slow' | 'nightly' | 'eachServer'} name
  * @returns {string | undefined}
  */
 export const pragmaOf = (file, name) =>
   new RegExp(`^// @${name} (.+)$`, 'm').exec(readFileSync(file, 'utf8'))?.[1];
-
-/** @typedef {typeof paces[number]} Pace */
-
-/** `npm test` runs the quick files. The default of `.ci/run` adds the slow ones, and `.ci/run all` the nightly ones. */
-export const paces = /** @type {const} */ (['quick', 'slow', 'nightly']);
-
-/** @param {string} file @returns {Pace} */
-export const paceOf = (file) =>
-  paces.find((pace) => pace !== 'quick' && pragmaOf(file, pace) !== undefined) ?? 'quick';
 
 /** @param {string} file @returns {string[]} */
 export const importsOf = (file) =>

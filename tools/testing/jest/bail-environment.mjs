@@ -7,9 +7,10 @@ export default class BailEnvironment extends JestEnvironment {
   /**
    * @override
    * @param {import('jest-circus').Event} event
+   * @param {import('jest-circus').State} state
    */
-  handleTestEvent(event) {
-    super.handleTestEvent(event);
+  handleTestEvent(event, state) {
+    super.handleTestEvent(event, state);
     if (event.name === 'test_fn_failure') this.#hasFailed = true;
     if (event.name === 'test_start' && this.#hasFailed) event.test.mode = 'skip';
   }

@@ -3,6 +3,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import path from 'node:path';
 import { runInContext } from 'node:vm';
 import { TestEnvironment } from 'jest-environment-node';
+import { dropSlowerTests, paceOf, readChosenPaces } from '../paces.mjs';
 import { readGivenSeed } from '../seed.mjs';
 
 /** Globals that no test replaces. Fake timers replace `Date`. */
@@ -26,20 +27,23 @@ AsyncLocalStorage.prototype.run = new Proxy(Reflect.get(AsyncLocalStorage.protot
 
 export default class JestEnvironment extends TestEnvironment {
   #file;
+  #pace;
 
   /** @param {ConstructorParameters<typeof TestEnvironment>} parameters */
   constructor(...parameters) {
     super(...parameters);
     this.#file = path.relative(parameters[0].projectConfig.rootDir, parameters[1].testPath);
+    this.#pace = paceOf(parameters[1].testPath);
   }
 
   /**
-   * A test that failed with a given seed may pass without it, so its failure names the seed.
-   *
    * @param {import('jest-circus').Event} event
+   * @param {import('jest-circus').State} state
    */
-  handleTestEvent(event) {
+  handleTestEvent(event, state) {
+    if (event.name === 'run_start') dropSlowerTests(state.rootDescribeBlock, this.#pace, readChosenPaces());
     if (event.name !== 'test_done' || event.test.errors.length === 0) return;
+    // A test that failed with a given seed may pass without it, so its failure names the seed.
     const seed = readGivenSeed();
     if (seed === undefined) return;
     const advice = `To repeat it: SPOOL_TEST_SEED=${seed} npx jest ${this.#file}`;

@@ -3,7 +3,8 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { prepareBuild, preparePackages } from '../../build/prepare.mjs';
-import { buildsOf, paceOf, pragmaOf } from '../pragmas.mjs';
+import { hasPace, readChosenPaces } from '../paces.mjs';
+import { buildsOf, pragmaOf } from '../pragmas.mjs';
 import { bundledPrograms } from '../test-servers.mjs';
 
 // Its types describe only its CommonJS form.
@@ -15,7 +16,7 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 const { signal } = new AbortController();
 
 /** @param {string} file */
-const isAtPace = (file) => process.env['SPOOL_TEST_PACE']?.split(',').includes(paceOf(file)) ?? true;
+const isAtPace = (file) => readChosenPaces().some((pace) => hasPace(file, pace));
 
 /** @param {string[]} files */
 async function prepare(files) {
