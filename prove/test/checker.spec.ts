@@ -39,7 +39,7 @@ const checkRun = (seed: number, service?: Service): HistoryCheck => {
 
 describe('The checker', () => {
   it(
-    'explains every history of a correct service, with overlapping calls and lost responses',
+    'explains every history of a correct service, with overlapping calls and lost responses @nightly',
     () => {
       let threads = 0;
       let undecided = 0;
@@ -58,7 +58,7 @@ describe('The checker', () => {
   );
 
   it.each(Object.entries(wrongServices))(
-    'detects when %s',
+    'detects when %s @nightly',
     (_title, service) => {
       const seeds = Array.from({ length: 40 }, (_, index) => index + 1);
       expect(seeds.some((seed) => checkRun(seed, service).findings.length > 0)).toBe(true);

@@ -20,7 +20,7 @@ const calls = () => new TaskCalls(stage.spool.call);
 const pause = (queue: string, limitKey: string) =>
   stage.spool.call('POST', `/v1/queues/${queue}/overrides/pause`, { limitKey, reason: 'partner down' });
 
-it('An operator pauses a customer in its queues from the palette, and every page says so', async () => {
+it('An operator pauses a customer in its queues from the palette, and every page says so @slow', async () => {
   const [first, second] = [await calls().makeQueue(), await calls().makeQueue()];
   const [limitKey, threadId] = ['customer-5150', freshName('order')];
   const { id } = await calls().enqueue(first, { limitKey, threadId });

@@ -15,7 +15,7 @@ const amber = 'rgb(146, 64, 14)';
 const colorOf = (selector: string): string => `getComputedStyle(document.querySelector('${selector}')).color`;
 
 describe('the overview', () => {
-  it('reports the problems: no worker, a silent one, a blocked thread, a rising error', async () => {
+  it('reports the problems: no worker, a silent one, a blocked thread, a rising error @slow', async () => {
     const { client, spool } = stage;
     await client.queues.put('unserved', {});
     await enqueue(client, 'unserved', { payload: 1, scheduledAt: longAgo() });
@@ -134,7 +134,7 @@ describe('the overview', () => {
     await expectSentences('');
   });
 
-  it('links its counts to the tasks that they count', async () => {
+  it('links its counts to the tasks that they count @slow', async () => {
     const page = await stage.open('/');
 
     await page

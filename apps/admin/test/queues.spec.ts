@@ -73,7 +73,7 @@ describe('queues', () => {
     );
   });
 
-  it('are paused with a reason and resumed', async () => {
+  it('are paused with a reason and resumed @slow', async () => {
     await stage.client.queues.put('held', {});
     const page = await stage.open('/queues');
 

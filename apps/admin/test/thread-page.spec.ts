@@ -179,7 +179,7 @@ describe('a thread', () => {
   });
 });
 
-describe('a ledger whose task died', () => {
+describe('a ledger whose task died @slow', () => {
   it('is found from the Overview, restarted in front after a forecast, held and released', async () => {
     const { client } = stage;
     await client.queues.put('ledger', { onDeath: 'hold' });
@@ -236,7 +236,7 @@ describe('a ledger whose task died', () => {
   });
 });
 
-describe('a thread that a death holds', () => {
+describe('a thread that a death holds @slow', () => {
   it('R23: runs its dead task first, with an edited payload', async () => {
     const { client } = stage;
     await client.queues.put('mended', { onDeath: 'hold' });

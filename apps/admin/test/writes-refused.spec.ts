@@ -1,3 +1,4 @@
+// @slow It loads the console five times.
 import { expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { setUpConsole } from './support/console.js';

@@ -1,3 +1,4 @@
+// @slow It starts many programs.
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';

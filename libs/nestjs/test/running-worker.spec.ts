@@ -65,7 +65,7 @@ describe('The probes, in a seeded order of faults,', () => {
     problem(401, 'unauthenticated'),
     problem(404, 'queue_not_found'),
   ];
-  const seeds = Array.from({ length: 40 }, (_, index) => index + 1);
+  const seeds = Array.from({ length: 40 }, (_, index) => [index + 1, index < 6 ? '' : ' @nightly'] as const);
   /** Longer than a long poll and the longest pause together. */
   const settleMs = 30_000;
 
@@ -97,7 +97,7 @@ describe('The probes, in a seeded order of faults,', () => {
   };
   afterEach(() => void jest.restoreAllMocks());
 
-  it.each(seeds)('are true for an application, whose worker never stops (%i)', async (seed) => {
+  it.each(seeds)('are true for an application, whose worker never stops (%i)%s', async (seed) => {
     const { client, walk, states, first } = setUp(seed);
     const [[started]] = await Promise.all([Promise.allSettled([start([Mailer], client)]), pass(10_000)]);
     const isRefused = [3, 4, 7, 8].some((index) => faults[index] === first);
@@ -117,21 +117,24 @@ describe('The probes, in a seeded order of faults,', () => {
     expect(await probes()).toEqual(['up', 'down']);
   });
 
-  it.each(seeds)('are true for a plain worker whose program survives a refused start (%i)', async (seed) => {
-    const { client, walk, states } = setUp(seed);
-    const worker = new Worker({ client, queue: 'mails', handlers: () => 'sent' });
-    worker.on('error', () => undefined);
-    let isRefused = false;
-    worker.start().catch(() => (isRefused = true));
-    await walk(async (isFaulty) => {
-      expect([worker.problem !== null, worker.dequeueProblem !== null]).toEqual([
-        isRefused,
-        isRefused || isFaulty,
-      ]);
-    });
-    expect(states()).toEqual(new Set([isRefused ? 'ENQUEUED' : 'COMPLETED']));
-    await Promise.all([worker.stop(), pass(settleMs)]);
-  });
+  it.each(seeds)(
+    'are true for a plain worker whose program survives a refused start (%i)%s',
+    async (seed) => {
+      const { client, walk, states } = setUp(seed);
+      const worker = new Worker({ client, queue: 'mails', handlers: () => 'sent' });
+      worker.on('error', () => undefined);
+      let isRefused = false;
+      worker.start().catch(() => (isRefused = true));
+      await walk(async (isFaulty) => {
+        expect([worker.problem !== null, worker.dequeueProblem !== null]).toEqual([
+          isRefused,
+          isRefused || isFaulty,
+        ]);
+      });
+      expect(states()).toEqual(new Set([isRefused ? 'ENQUEUED' : 'COMPLETED']));
+      await Promise.all([worker.stop(), pass(settleMs)]);
+    },
+  );
 });
 
 describe('A processor', () => {

@@ -3,9 +3,11 @@ import * as fc from 'fast-check';
 import { findDisagreement, history, hotHistory } from './random-histories.js';
 
 const historiesTimeoutMs = 300_000;
-const histories = 1_200;
 
-describe('random histories of many threads, free tasks and three kinds of queues', () => {
+describe.each([
+  [200, ''],
+  [1_200, ' @nightly'],
+])('%i random histories of many threads, free tasks and three kinds of queues%s', (histories) => {
   it(
     'engine and model agree after every command',
     () => {

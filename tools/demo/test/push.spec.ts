@@ -1,3 +1,4 @@
+// @nightly It checks only the demo.
 // @builds @spool/demo
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';

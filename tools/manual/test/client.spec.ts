@@ -1,3 +1,4 @@
+// @slow It compiles and runs the examples as programs.
 import { describe, expect, it } from '@jest/globals';
 import type { TaskSummary } from '@spool/contracts';
 import { codeOf } from '@spool/test-bed/support/manual.js';

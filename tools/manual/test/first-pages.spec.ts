@@ -1,3 +1,4 @@
+// @slow It compiles and runs the examples as programs.
 import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from '@jest/globals';

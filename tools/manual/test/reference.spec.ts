@@ -1,3 +1,4 @@
+// @slow It builds the service, and generates the pages.
 // @builds @spool/api
 import { readdirSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';

@@ -1,3 +1,4 @@
+// @slow It concerns only upgrades.
 import { afterEach, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import { createConnection } from 'mysql2/promise';

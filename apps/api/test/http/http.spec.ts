@@ -364,7 +364,7 @@ describe('A request of a page', () => {
 });
 
 describe('A body that trickles', () => {
-  it('is ended with 408', async () => {
+  it('is ended with 408 @nightly', async () => {
     const answer = await trickling;
     expect(answer).toMatch(/^HTTP\/1\.1 408 /);
     expect(answer.toLowerCase()).toContain('connection: close');

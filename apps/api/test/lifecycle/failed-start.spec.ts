@@ -1,3 +1,4 @@
+// @slow It tests rare faults of a start.
 import { describe, expect, it } from '@jest/globals';
 import { createConnection, type RowDataPacket } from 'mysql2/promise';
 import { until } from '@spool/test-bed/support/eventually.js';

@@ -153,7 +153,7 @@ describe('One sweep', () => {
     return taken;
   };
 
-  it('expires ten lapsed tasks behind more than a page of valid leases, which it keeps', async () => {
+  it('expires ten lapsed tasks behind more than a page of valid leases, which it keeps @slow', async () => {
     const queue = freshName('queue');
     await calls.putQueue(queue, { keepaliveTimeoutMs: 86_400_000 });
     for (let batch = 0; batch < 3; batch += 1) await calls.enqueueBatch(queue, manyTasks(700));
@@ -174,7 +174,7 @@ describe('One sweep', () => {
     await expectConsistent(spool, { acceptedIds: lapsed, deletedIds: healthy });
   });
 
-  it('expires thousands of leases that lapse at the same time, each once', async () => {
+  it('expires thousands of leases that lapse at the same time, each once @nightly', async () => {
     const queue = freshName('queue');
     await calls.putQueue(queue, { backoff: { type: 'fixed', initialMs: 3_600_000 } });
     const threadId = freshName('thread');

@@ -1,3 +1,4 @@
+// @slow The tests in memory cover the same feature quickly.
 import { describe, expect, it } from '@jest/globals';
 import { RetryAfterError, SpoolClient } from '@spool/client';
 import { until } from '@spool/test-bed/support/eventually.js';

@@ -1,3 +1,4 @@
+// @slow The tests in memory cover the same feature quickly.
 import { describe, expect, it } from '@jest/globals';
 import { NonRetryableError, RetryAfterError, SpoolClient, type WorkerTask } from '@spool/client';
 import { until } from '@spool/test-bed/support/eventually.js';

@@ -1,3 +1,4 @@
+// @slow The tests in memory cover the same feature quickly.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { RetryAfterError, type Handler } from '@spool/client';

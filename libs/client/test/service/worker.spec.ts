@@ -32,7 +32,7 @@ describe('A worker', () => {
     expect(record).toMatchObject({ failed: [], leaseLost: [], error: [] });
   });
 
-  it('runs two thousand tasks of fifty threads, each thread in single file and in order', async () => {
+  it('runs two thousand tasks of fifty threads, each thread in single file and in order @nightly', async () => {
     const queue = await here.makeQueue();
     const threads = 50;
     const tasks = Array.from({ length: 2_000 }, (_, index) => ({

@@ -512,7 +512,7 @@ describe('A dequeue by type behind many tasks of another type', () => {
     expect((await waiting).id).toBe(id);
   });
 
-  it('passes 21,000 once, also without a wait, and finds a task that its replica makes ready among them', async () => {
+  it('passes 21,000 once, also without a wait, and finds a task that its replica makes ready among them @slow', async () => {
     timers.set(steadyTransactions);
     timers.hold('nextPoll');
     await addFaxes(16);

@@ -194,7 +194,7 @@ describe('When the service is killed during an operation', () => {
     return done;
   };
 
-  it('each of 5,000 tasks is restarted once over two kills, and an undo is completed after a third', async () => {
+  it('each of 5,000 tasks is restarted once over two kills, and an undo is completed after a third @nightly', async () => {
     const { group } = crashing();
     const operations = (): OperationCalls => new OperationCalls(group.first.call);
     const queue = await group.first.makeQueue();
@@ -253,7 +253,7 @@ describe('When replicas are killed around the times of schedules', () => {
   });
 });
 
-describe('When the database returns after 30 seconds', () => {
+describe('When the database returns after 30 seconds @nightly', () => {
   it('the replica recovers, keeps a long lease and rejects a lapsed one', async () => {
     const { server, group } = deserted();
     const { calls, long, short, successors, endsAtMs } = outage();

@@ -1,4 +1,4 @@
-// @slow It starts a database server of its own, and waits for each stall to be noticed.
+// @nightly It starts a database server of its own, and waits for each stall to be noticed.
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { NetworkProxy } from '@spool/test-bed/database-proxies.js';

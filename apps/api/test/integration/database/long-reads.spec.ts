@@ -1,3 +1,4 @@
+// @eachServer The servers differ in how they run, list and interrupt statements.
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';

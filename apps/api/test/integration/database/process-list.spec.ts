@@ -1,3 +1,4 @@
+// @eachServer The servers differ in how they run, list and interrupt statements.
 import { describe, expect, it } from '@jest/globals';
 import { byHand, countRows } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';

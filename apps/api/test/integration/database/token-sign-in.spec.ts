@@ -1,4 +1,4 @@
-// @slow it starts replicas and programs
+// @nightly it starts replicas and programs
 // @builds @spool/api
 import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';

@@ -1,3 +1,4 @@
+// @eachServer The servers differ in their JSON and their collations.
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';

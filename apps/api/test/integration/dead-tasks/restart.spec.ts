@@ -1,3 +1,4 @@
+// @eachServer The servers differ in how they lock rows.
 import { describe, expect, it } from '@jest/globals';
 import { limits, type Problem } from '@spool/contracts';
 import { byHand } from '@spool/test-bed/support/database-faults.js';

@@ -1,3 +1,4 @@
+// @eachServer The servers differ in how they lock rows.
 import { describe, expect, it } from '@jest/globals';
 import { enqueuedTask, limits, type NewTaskInput, type Problem } from '@spool/contracts';
 import { z } from 'zod';

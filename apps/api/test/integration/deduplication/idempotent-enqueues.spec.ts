@@ -1,3 +1,4 @@
+// @eachServer The servers differ in how they lock rows.
 import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { createHash } from 'node:crypto';
 import { newTask, type NewTaskInput } from '@spool/contracts';

@@ -1,4 +1,4 @@
-// @slow It starts two database servers.
+// @nightly It starts two database servers.
 import { describe, expect, it } from '@jest/globals';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { eventually, until } from '@spool/test-bed/support/eventually.js';
@@ -26,7 +26,7 @@ import {
 const { servers, cleanUps, setUp } = setUpMovingAddress();
 
 describe('After a promotion that lacks the last commits', () => {
-  it('no id or token names two things, and the operator learns from when on', async () => {
+  it('no id or token names two things, and the operator learns from when on @slow', async () => {
     const { first, second, address, spool, tasks, queue, copy, moveTo, audit, losses } = await setUp();
     const other = await tasks.makeQueue();
     await copy(first, second);
@@ -94,7 +94,7 @@ describe('After a promotion that lacks the last commits', () => {
 });
 
 describe('When the address moves and the old primary stays writable', () => {
-  it('every replica leaves the old server, and one of them raises the ids', async () => {
+  it('every replica leaves the old server, and one of them raises the ids @slow', async () => {
     const { first, second, spool, tasks, queue, copy, moveTo, audit, losses } = await setUp();
     const sibling = await spool.startSibling();
     await stopJobs(sibling.application);

@@ -1,4 +1,4 @@
-// @slow it takes eleven seconds to notice a stall
+// @nightly it takes eleven seconds to notice a stall
 import { describe, expect, it } from '@jest/globals';
 import { byHand, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';

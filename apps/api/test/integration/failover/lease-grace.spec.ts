@@ -1,4 +1,4 @@
-// @slow each outage lasts six seconds
+// @nightly each outage lasts six seconds
 // @builds @spool/api
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';

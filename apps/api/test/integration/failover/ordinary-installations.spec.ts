@@ -1,4 +1,4 @@
-// @slow It starts two database servers.
+// @nightly It starts two database servers.
 import { describe, expect, it, jest } from '@jest/globals';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';

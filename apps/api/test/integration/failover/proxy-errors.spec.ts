@@ -1,4 +1,4 @@
-// @slow it starts a replica for each error
+// @nightly it starts a replica for each error
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';

@@ -1,4 +1,4 @@
-// @slow It has many cases on a real database.
+// @nightly It has many cases on a real database.
 import { afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { byHand, countRows, holdOpen, readRows } from '@spool/test-bed/support/database-faults.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';

@@ -475,7 +475,7 @@ describe('A worker that holds tasks', () => {
 });
 
 describe('A keepalive', () => {
-  it('is rejected after a concurrent complete, 1,000 times', async () => {
+  it('is rejected after a concurrent complete, 1,000 times @slow', async () => {
     const queue = await here.makeQueue();
     for (let round = 0; round < 10; round += 1) {
       const tasks = Array.from({ length: 100 }, (_, place) =>

@@ -276,7 +276,7 @@ describe('An exchange', () => {
     }
   });
 
-  it('runs each of eight threads in single file with sixty-four workers', async () => {
+  it('runs each of eight threads in single file with sixty-four workers @slow', async () => {
     const queue = await here.makeQueue();
     const perThread = 25;
     const tasks = Array.from({ length: 8 * perThread }, (_, index) => ({

@@ -1,4 +1,4 @@
-// @slow It waits for locks, and parks thousands of tasks.
+// @nightly It waits for locks, and parks thousands of tasks.
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { byHand, countRows, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';

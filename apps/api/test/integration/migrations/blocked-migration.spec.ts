@@ -1,4 +1,4 @@
-// @slow It waits for a lock to time out.
+// @nightly It waits for a lock to time out.
 import { expect, it } from '@jest/globals';
 import { allIndexes, setUpUpgrade } from '../../support/upgrade.js';
 

@@ -201,7 +201,7 @@ describe('A database of the first migration, with rows of each kind', () => {
 });
 
 describe('A replica', () => {
-  it('serves while the next version adds a column to every table under load', async () => {
+  it('serves while the next version adds a column to every table under load @nightly', async () => {
     const spool = await serve();
     await new TaskCalls(spool.call).putQueue('orders');
     const load = SteadyLoad.start({ url: spool.url, apiKey: spool.apiKey, queue: 'orders' });
@@ -282,7 +282,7 @@ const watchedRunner = (
 };
 
 describe('The migrations', () => {
-  it('continue after an interruption at any statement, up and down, and so do ids and tokens', async () => {
+  it('continue after an interruption at any statement, up and down, and so do ids and tokens @nightly', async () => {
     await migrateUp(dataSource);
     const whole = await readSchemaText();
     await dataSource.query('ALTER TABLE tasks AUTO_INCREMENT = 7000');

@@ -1,3 +1,4 @@
+// @eachServer The servers describe their tables differently.
 import { readFile } from 'node:fs/promises';
 import { expect, it } from '@jest/globals';
 import { readRows } from '@spool/test-bed/support/database-faults.js';

@@ -257,7 +257,7 @@ describe('The limits of a queue', () => {
 });
 
 describe('The suggestions for a limit key', () => {
-  it('name the queues of its tasks and overrides, also of one task among many', async () => {
+  it('name the queues of its tasks and overrides, also of one task among many @nightly', async () => {
     const [large, empty, limitKey] = [await here.makeQueue(), await here.makeQueue(), freshName('customer')];
     await enqueueOld(large, 5_000, { limitKey: 'other' });
     await here.enqueue(large, { limitKey });

@@ -1,4 +1,4 @@
-// @slow It waits for the steps of many operations.
+// @nightly It waits for the steps of many operations.
 import { describe, expect, it } from '@jest/globals';
 import { createdApiKey, forecast, routes } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';

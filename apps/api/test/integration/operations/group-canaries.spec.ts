@@ -1,4 +1,4 @@
-// @slow It restarts thousands of tasks.
+// @nightly It restarts thousands of tasks.
 import { describe, expect, it } from '@jest/globals';
 import { limits, type Problem } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';

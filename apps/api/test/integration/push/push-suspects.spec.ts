@@ -1,4 +1,4 @@
-// @slow A lost connection keeps its task until the timeout of the push has passed.
+// @nightly A lost connection keeps its task until the timeout of the push has passed.
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';

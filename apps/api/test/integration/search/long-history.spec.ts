@@ -1,4 +1,4 @@
-// @slow It fills the tables with 100,000 tasks.
+// @nightly It fills the tables with 100,000 tasks.
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { pageOf, searchedPageOf, suggestions, taskSummary, threadHistory } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';

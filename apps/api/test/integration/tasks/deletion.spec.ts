@@ -1,3 +1,4 @@
+// @eachServer The servers differ in how they lock rows.
 import { describe, expect, it } from '@jest/globals';
 import { byHand, countRows, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { expireLeases, sweepOnce, until } from '@spool/test-bed/support/eventually.js';

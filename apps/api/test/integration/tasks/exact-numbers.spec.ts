@@ -1,4 +1,4 @@
-// @slow It starts a replica for each way to raise the floor, and restores a backup.
+// @nightly It starts a replica for each way to raise the floor, and restores a backup.
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { routes } from '@spool/contracts';

@@ -177,7 +177,7 @@ describe('The last member of a thread', () => {
   };
 
   it.each(['completed', 'deleted'] as const)(
-    'a member enqueued while the only one is %s can be dequeued at once, 250 times',
+    'a member enqueued while the only one is %s can be dequeued at once, 250 times @slow',
     async (ending) => {
       const queue = await here.makeQueue();
       for (let round = 0; round < 5; round += 1) {

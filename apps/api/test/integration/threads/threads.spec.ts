@@ -562,7 +562,7 @@ describe('The history of a task', () => {
   });
 });
 
-it('finds the threads of a large queue behind more threads than one call searches', async () => {
+it('finds the threads of a large queue behind more threads than one call searches @slow', async () => {
   const [other, large] = [await here.makeQueue(), await here.makeQueue()];
   await enqueueMany(here, other, { count: 2_100, threadOf: (index) => `other-${index}` });
   await enqueueMany(here, large, {

@@ -1,3 +1,4 @@
+// @eachServer The servers differ in how they lock rows.
 import { describe, expect, it } from '@jest/globals';
 import { countRows } from '@spool/test-bed/support/database-faults.js';
 import { makeSignal, until } from '@spool/test-bed/support/eventually.js';

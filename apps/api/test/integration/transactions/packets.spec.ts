@@ -1,3 +1,4 @@
+// @eachServer The servers differ in how they run, list and interrupt statements.
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { startFaultyReplica } from '@spool/test-bed/support/replicas.js';

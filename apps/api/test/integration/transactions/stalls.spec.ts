@@ -84,7 +84,7 @@ describe('While another connection locks a lease', () => {
     ]);
   });
 
-  it('a worker goes on with that task', async () => {
+  it('a worker goes on with that task @slow', async () => {
     const queue = await here.makeQueue({ keepaliveTimeoutMs: 9_000 });
     const tasks = await here.enqueueBatch(queue, repeat(2));
     const keepalive = jest.spyOn(spool.application.app.get(KeepaliveService), 'keepalive');
