@@ -65,10 +65,17 @@ const allParts = [
   ...oceanBaseParts,
 ];
 const partsOnOneServer = [...Object.keys(subjects), 'package', 'languages', 'sdks', 'keycloak'];
-const partsOnEachServer = ['integration', 'size'];
-const partsOnServers = [...partsOnEachServer, 'plans', ...partsOnOneServer];
-/** The only kind of server that the tests use. The prover still uses both. */
+const partsOnEachServer = ['integration', 'plans', 'size'];
+const partsOnServers = [...partsOnEachServer, ...partsOnOneServer];
+/** Leaves out the integration tests of the other server. The query plans and the prover still use both. */
 const integrationServer = process.env['SPOOL_TEST_INTEGRATION_SERVER'];
+/** Without the nightly pace, the prover runs only a deliberate bug, a switchover, random histories and short faults. */
+const mainStages = [
+  '--minutes',
+  '0.4',
+  '--only',
+  'negative-controls,switchover,random-commands,short-faults',
+];
 
 /** @param {string} message */
 const report = (message) => console.log(message);
@@ -104,7 +111,7 @@ function parseOptions(options) {
 const isQuick = ({ paces }) => paces.join() === 'quick';
 
 /**
- * Only the integration tests and the tests of size are worth a second server, and not in `npm test`.
+ * Only some parts are worth a second server, and no part of `npm test` is.
  *
  * @param {Selection} selection
  */
@@ -116,10 +123,7 @@ async function chooseServers(selection) {
   const absent = required.filter((kind) => !found.some((server) => server.kind === kind));
   if (absent.length > 0) throw new Error(`A required server is missing: ${absent.join(', ')}.`);
   const needsEach = !isQuick(selection) && partsOnEachServer.some((part) => selection.parts.has(part));
-  return found
-    .filter(({ kind }) => !selection.parts.has('integration') || (integrationServer ?? kind) === kind)
-    .sort((left, right) => left.kind.localeCompare(right.kind))
-    .slice(0, needsEach ? undefined : 1);
+  return needsEach ? found : found.filter(({ kind }) => (integrationServer ?? kind) === kind).slice(0, 1);
 }
 
 /**
@@ -133,6 +137,7 @@ async function runTests({ parts, patterns, paces, deployments }, context) {
   const onServers = partsOnServers.filter((part) => part !== 'plans' && parts.has(part));
   const projects = onServers.flatMap((part) =>
     context.servers
+      .filter(({ kind }) => part !== 'integration' || (integrationServer ?? kind) === kind)
       .slice(0, partsOnOneServer.includes(part) ? 1 : undefined)
       .map(({ kind }) => `${part} ${kind}`),
   );
@@ -202,11 +207,14 @@ async function test(options) {
       ? await testOceanBase(selection, context)
       : await runThenKill(() => runTests({ ...selection, deployments }, context), kill);
     const variables = needsServers ? preparedFolders(directory) : {};
-    const proved = parts.has('prove') ? [await runProver({ ...context, variables })] : [];
+    const proverOptions = selection.paces.includes('nightly') ? undefined : mainStages;
+    const proved = parts.has('prove') ? [await runProver({ ...context, variables }, proverOptions)] : [];
     if (signal.aborted) return stop.exitCode();
     const results = [...checked, ...tests.parts, ...proved];
     if (tests.files.length > 0) report(`\n${formatSlowest(tests.files)}\n${formatFailures(tests.files)}`);
     if (needsServers) report(`\n${describeCoverage(servers)}`);
+    if (parts.has('integration') && integrationServer !== undefined)
+      report(`The integration tests ran on ${integrationServer} only.`);
     if (parts.has('deployment')) report(describeDeploymentCoverage(deployments));
     if (parts.has('cli') && selection.paces.includes('nightly') && !process.env['SPOOL_TEST_POSTGRES'])
       report('Not covered: `spool relay` on PostgreSQL. Set SPOOL_TEST_POSTGRES=/path/to/postgres.');

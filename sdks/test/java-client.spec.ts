@@ -59,7 +59,7 @@ describe('The Java library', () => {
   );
 
   it(
-    "keeps a worker's requests out of the span in which it starts, under OpenTelemetry's agent",
+    "keeps a worker's requests out of the span in which it starts, under OpenTelemetry's agent @nightly",
     async () => {
       const agent = 'io.opentelemetry.javaagent:opentelemetry-javaagent:2.10.0';
       const copy = ['dependency:copy', `-Dartifact=${agent}`, '-Dmdep.stripVersion'];
@@ -81,7 +81,7 @@ describe('The Java library', () => {
   );
 
   it(
-    'runs the code of its guide in a new project',
+    'runs the code of its guide in a new project @nightly',
     async () => {
       // The classes of the package shop need Spring, and spring-guide.spec.ts runs them.
       const blocks = [guide, specification]

@@ -125,7 +125,7 @@ describe('The graph of Nx', () => {
     ['apps/admin/src/main.tsx', 'admin-tests', 'cli-tests'],
     ['libs/client/src/worker/worker.ts', 'client-tests', '@spool/api'],
     ['apps/api/src/main.ts', 'cli-tests', '@spool/cli'],
-  ])('after a change of %s, selects %s and not %s', (changed, selected, unrelated) => {
+  ])('after a change of %s, selects %s and not %s @nightly', (changed, selected, unrelated) => {
     const affected = askNx('show', 'projects', '--affected', '-t', 'test', `--files=${changed}`, '--json');
     expect(affected).toContain(selected);
     expect(affected).not.toContain(unrelated);

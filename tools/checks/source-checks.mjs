@@ -26,11 +26,11 @@ export function checkSources(context) {
   const sources = files.filter((file) => !isTest(file));
   const lint = (/** @type {string} */ part, /** @type {string[]} */ options) =>
     runCheck(part, ['oxlint', ...options], { ...context, variables });
-  // The console shares few types with the rest, so a process of its own repeats little work.
-  const ofConsole = sources.filter((file) => file.startsWith('apps/admin/'));
-  const others = sources.filter((file) => !ofConsole.includes(file));
+  // Two processes keep two cores busy, and resolve fewer types twice than two threads do.
+  const apps = sources.filter((file) => file.startsWith('apps/'));
+  const others = sources.filter((file) => !apps.includes(file));
   return Promise.all([
-    lint('types and lint of the console', ['--type-check', ...ofConsole]),
+    lint('types and lint of the apps', ['--type-check', ...apps]),
     lint('types and lint of the other source', ['--type-check', ...others]),
     lint('lint of the tests', files.filter(isTest)),
     runCheck('format', ['oxfmt', '--check'], context),

@@ -1,4 +1,4 @@
-// @slow It starts database servers of its own.
+// @nightly It starts database servers of its own.
 import { EventEmitter, once } from 'node:events';
 import { cp, mkdtemp, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

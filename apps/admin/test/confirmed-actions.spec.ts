@@ -1,4 +1,4 @@
-// @slow It follows long paths in a browser.
+// @nightly It follows long paths in a browser.
 import { describe, expect, it } from '@jest/globals';
 import { signInNew } from '@spool/test-bed/support/callers.js';
 import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';

@@ -1,4 +1,4 @@
-// @slow It follows long paths in a browser.
+// @nightly It follows long paths in a browser.
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from '@jest/globals';
 import { operationPreview } from '@spool/contracts';
@@ -53,7 +53,7 @@ describe('the page of dead tasks', () => {
     expect(new URL(page.url()).searchParams.get('thread')).toBe('nobody');
   });
 
-  it('groups dead tasks by error, and an error opens its tasks', async () => {
+  it('groups dead tasks by error, and an error opens its tasks @slow', async () => {
     await stage.client.queues.put('webhooks', {});
     const timeouts = { error: { type: 'TimeoutError', message: 'No answer within 10,000 ms' } };
     const refusals = { error: { type: 'HTTP_410', message: 'The receiver answered 410 Gone' } };
@@ -94,7 +94,7 @@ describe('the page of dead tasks', () => {
     await expectShown(head.getByText('regressed'));
   });
 
-  it('selects all matching tasks and previews their restart', async () => {
+  it('selects all matching tasks and previews their restart @slow', async () => {
     await stage.client.queues.put('many', {});
     await makeDead(calls, 'many', members(40, 'customer'));
     await makeDead(calls, 'many', members(130, 'customer'), {
@@ -124,7 +124,7 @@ describe('the page of dead tasks', () => {
 });
 
 describe('the page of dead tasks, task by task', () => {
-  it('restarts several tasks: their rows disappear, the others stay', async () => {
+  it('restarts several tasks: their rows disappear, the others stay @slow', async () => {
     const [first = '', second = '', third = ''] = await makeDeadThreads(stage.client, 'restart-several', 3);
     const page = await stage.open('/dlq?queue=restart-several&view=tasks');
 
@@ -172,7 +172,7 @@ describe('the page of dead tasks, task by task', () => {
     await expectNoBarrier(page);
   });
 
-  it('deletes the selected tasks after a confirmation', async () => {
+  it('deletes the selected tasks after a confirmation @slow', async () => {
     const ids = await makeDeadThreads(stage.client, 'deleted', 2);
     const page = await stage.open('/dlq?queue=deleted&view=tasks');
 

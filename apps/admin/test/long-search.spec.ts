@@ -1,4 +1,4 @@
-// @slow It needs a browser.
+// @nightly It needs a browser.
 import { expect, it } from '@jest/globals';
 import { makeSignal } from '@spool/test-bed/support/eventually.js';
 import { enqueue, makeDeadTask } from '@spool/test-bed/support/picture.js';

@@ -49,7 +49,7 @@ const work = async (queue: keyof typeof errors, count: number, outcome: 'complet
 };
 
 describe('the recovery from a bad deploy', () => {
-  it('restarts four ticked errors of five, stops the one that is not fixed, and goes on after its fix', async () => {
+  it('restarts four ticked errors of five, stops the one that is not fixed, and goes on after its fix @nightly', async () => {
     const die = async (
       queue: keyof typeof errors,
       count: number,

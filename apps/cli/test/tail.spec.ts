@@ -1,4 +1,4 @@
-// @slow It starts many programs.
+// @nightly It starts many programs.
 import { describe, expect, it } from '@jest/globals';
 import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';

@@ -274,7 +274,7 @@ const wayOfCall = async (url: string, { before = '', after = '', env = {} } = {}
   return stdout.trim();
 };
 
-describe('a program on Node @slow', () => {
+describe('a program on Node @nightly', () => {
   const wrap = 'const real = fetch; globalThis.fetch = function fetch(...all) { return real(...all); };';
   const dispatcher = (made: string) =>
     `new Headers();

@@ -66,7 +66,7 @@ describe('The option declare', () => {
     await expect(start(options)).rejects.toThrow('Cannot declare the schedule "nightly"');
   });
 
-  it('lets the application start while Spool is down, and the relay waits for it @slow', async () => {
+  it('lets the application start while Spool is down, and the relay waits for it @nightly', async () => {
     const [memory, driver] = [new MemorySpool(), makeDriver()];
     let isDown = true;
     // The worker already reaches Spool, and finds no queue.

@@ -1,4 +1,4 @@
-// @slow It simulates several hundred installations.
+// @nightly It simulates several hundred installations.
 import { describe, expect, it } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { QueueLimits } from '../src/room.js';

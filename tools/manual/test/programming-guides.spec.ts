@@ -1,4 +1,4 @@
-// @slow It compiles and runs the examples as programs.
+// @nightly It compiles and runs the examples as programs.
 import { once } from 'node:events';
 import { createServer, type IncomingHttpHeaders, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';

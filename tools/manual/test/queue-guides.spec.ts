@@ -1,4 +1,4 @@
-// @slow It compiles and runs the examples as programs.
+// @nightly It compiles and runs the examples as programs.
 import { readFile } from 'node:fs/promises';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';

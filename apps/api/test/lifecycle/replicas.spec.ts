@@ -204,7 +204,7 @@ const untilSeen = (queue: string, workers: number): Promise<true> =>
   });
 
 describe('Three replicas behind docker/haproxy.cfg', () => {
-  it('lose and reject nothing while they restart in turn under load', async () => {
+  it('lose and reject nothing while they restart in turn under load @nightly', async () => {
     const load = await startLoad({});
     // The third replica is killed in the last test.
     for (const index of [0, 1]) {

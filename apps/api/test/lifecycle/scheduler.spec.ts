@@ -153,7 +153,7 @@ describe('One sweep', () => {
     return taken;
   };
 
-  it('expires ten lapsed tasks behind more than a page of valid leases, which it keeps @slow', async () => {
+  it('expires ten lapsed tasks behind more than a page of valid leases, which it keeps @nightly', async () => {
     const queue = freshName('queue');
     await calls.putQueue(queue, { keepaliveTimeoutMs: 86_400_000 });
     for (let batch = 0; batch < 3; batch += 1) await calls.enqueueBatch(queue, manyTasks(700));

@@ -1,4 +1,4 @@
-// @slow It tests an optional feature.
+// @nightly It tests an optional feature.
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { defineJobs, JsonBody, JsonText, SpoolClient, Worker, type WorkerBehaviour } from '@spool/client';
 import { MemorySpool } from '@spool/client/testing';

@@ -1,4 +1,4 @@
-// @eachServer The servers differ in how they run, list and interrupt statements.
+// @slow It keeps many reads waiting on a real database.
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';

@@ -169,7 +169,7 @@ describe('A dead-letter policy', () => {
     expect((await here.call('DELETE', `/v1/queues/${target}`)).status).toBe(204);
   });
 
-  it('loses no task when its target is deleted concurrently @slow', async () => {
+  it('loses no task when its target is deleted concurrently @nightly', async () => {
     for (let round = 0; round < 10; round += 1) {
       const [queue, target] = [await here.makeQueue({ maxAttempts: 1 }), await here.makeQueue()];
       const { id } = await here.enqueue(queue);
@@ -396,7 +396,7 @@ describe('A queue that keeps nothing', () => {
 });
 
 describe('The DLQ', () => {
-  it('responds fast and small with 50 tasks of the maximum size; only a task has its payload @slow', async () => {
+  it('responds fast and small with 50 tasks of the maximum size; only a task has its payload @nightly', async () => {
     const queue = await here.makeQueue({ maxAttempts: 1 });
     const largest = 'x'.repeat(limits.payloadBytes - 2);
     const message = 'y'.repeat(limits.errorMessageBytes);

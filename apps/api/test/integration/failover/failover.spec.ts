@@ -94,7 +94,7 @@ describe('After a promotion that lacks the last commits', () => {
 });
 
 describe('When the address moves and the old primary stays writable', () => {
-  it('every replica leaves the old server, and one of them raises the ids @slow', async () => {
+  it('every replica leaves the old server, and one of them raises the ids', async () => {
     const { first, second, spool, tasks, queue, copy, moveTo, audit, losses } = await setUp();
     const sibling = await spool.startSibling();
     await stopJobs(sibling.application);

@@ -1,4 +1,4 @@
-// @slow It waits for pushes, operations and jobs.
+// @nightly It waits for pushes, operations and jobs.
 import { describe, expect, it } from '@jest/globals';
 import { join as joinSchema, keyOverride, pageOf, routes } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';

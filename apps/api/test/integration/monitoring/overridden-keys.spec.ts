@@ -1,3 +1,4 @@
+// @slow It tests a detail of monitoring.
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { byHand, countStatements, holdOpen, readRows } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';

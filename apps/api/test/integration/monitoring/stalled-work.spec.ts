@@ -1,4 +1,4 @@
-// @slow It has many cases on a real database.
+// @nightly It has many cases on a real database.
 import { describe, expect, it } from '@jest/globals';
 import { type Cause, cause, foldProblems, type HealthProblemKind } from '@spool/contracts';
 import { byHand } from '@spool/test-bed/support/database-faults.js';

@@ -1,4 +1,4 @@
-// @slow It waits for the steps of many operations.
+// @nightly It waits for the steps of many operations.
 import { describe, expect, it } from '@jest/globals';
 import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { freshName } from '@spool/test-bed/support/spool.js';

@@ -1,4 +1,4 @@
-// @slow It has many cases on a real database.
+// @nightly It has many cases on a real database.
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { byHand } from '@spool/test-bed/support/database-faults.js';

@@ -1,4 +1,4 @@
-// @slow It has many cases on a real database.
+// @nightly It has many cases on a real database.
 import { describe, expect, it } from '@jest/globals';
 import { joinExplanation, limits, taskChain } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';

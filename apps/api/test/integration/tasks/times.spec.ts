@@ -1,4 +1,4 @@
-// @slow It has many cases on a real database.
+// @nightly It has many cases on a real database.
 // @builds @spool/api
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { type Replica, startReplica } from '@spool/test-bed/replica.js';

@@ -14,10 +14,10 @@ describe('Calls that arrive together are answered as in some serial order:', () 
   const workerPairs = pairsOf(callsOfWorkers);
 
   it.each([
-    ['every pair of enqueues', pairsOf(enqueues)],
-    ['half of the pairs of calls of workers', workerPairs.filter((_, place) => place % 2 === 0)],
-    ['the other half of those pairs', workerPairs.filter((_, place) => place % 2 === 1)],
-  ])('%s @slow', async (_, pairs) => {
+    ['every pair of enqueues @slow', pairsOf(enqueues)],
+    ['half of the pairs of calls of workers @nightly', workerPairs.filter((_, place) => place % 2 === 0)],
+    ['the other half of those pairs @nightly', workerPairs.filter((_, place) => place % 2 === 1)],
+  ])('%s', async (_, pairs) => {
     const choices = choicesOf();
     const groups = pairs.map((pair) => groupOfPair(pair, choices, choices.below(4) > 0));
     expect(await expectSerialAnswers(spool, groups)).toBeGreaterThan(0.2);

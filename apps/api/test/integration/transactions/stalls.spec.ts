@@ -1,3 +1,4 @@
+// @eachServer The servers differ in how they lock rows.
 import { afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { SpoolClient, Worker } from '@spool/client';
 import { byHand, holdOpen } from '@spool/test-bed/support/database-faults.js';
@@ -84,7 +85,7 @@ describe('While another connection locks a lease', () => {
     ]);
   });
 
-  it('a worker goes on with that task @slow', async () => {
+  it('a worker goes on with that task @nightly', async () => {
     const queue = await here.makeQueue({ keepaliveTimeoutMs: 9_000 });
     const tasks = await here.enqueueBatch(queue, repeat(2));
     const keepalive = jest.spyOn(spool.application.app.get(KeepaliveService), 'keepalive');
