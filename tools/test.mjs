@@ -1,6 +1,6 @@
 /**
- * `npm test`: the build; the unit tests; the integration tests on one database server; and the tests
- * of HTTP, the client, the command line, the manual and the console. It starts what it needs and stops what it started.
+ * `npm test`: the quick tests. These are unit tests, integration tests on one database server, and tests of HTTP, the
+ * client, the command line, the manual and the console. It builds and starts what it needs, and stops what it started.
  *
  * `npm run test:all` adds the format, the linter and the type checker; the chart, the Compose files and the workflow where
  * their programs are found; the slow and nightly tests; the integration tests and the query plans on every server that
@@ -69,13 +69,8 @@ const partsOnEachServer = ['integration', 'plans', 'size'];
 const partsOnServers = [...partsOnEachServer, ...partsOnOneServer];
 /** Leaves out the integration tests of the other server. The query plans and the prover still use both. */
 const integrationServer = process.env['SPOOL_TEST_INTEGRATION_SERVER'];
-/** Without the nightly pace, the prover runs only a deliberate bug, a switchover, random histories and short faults. */
-const mainStages = [
-  '--minutes',
-  '0.4',
-  '--only',
-  'negative-controls,switchover,random-commands,short-faults',
-];
+/** Without the nightly pace, the prover runs only a deliberate bug, a switchover and short faults. */
+const mainStages = ['--minutes', '0.2', '--only', 'negative-controls,switchover,short-faults'];
 
 /** @param {string} message */
 const report = (message) => console.log(message);

@@ -20,7 +20,7 @@ describe.each(recordedReleases())('Java programs of the release %s', (release) =
   });
 });
 
-describe('The guard of Java', () => {
+describe('The guard of Java @nightly', () => {
   const method = 'public void run() {}';
   const inClass = (members: string) => `public class X { ${members} }`;
   const inInterface = (members: string) => `public interface X { void run(); ${members} }`;

@@ -22,7 +22,7 @@ describe.each(recordedReleases())('Python programs of the release %s', (release)
   });
 });
 
-describe('The guard of Python', () => {
+describe('The guard of Python @nightly', () => {
   /** The edits apply to a recording, whose text never changes. Each replaces all matches in a file. */
   const breaksAfter = async (name: string, edits: string[][]) => {
     const changed = await unpack('0.4.0', 'python', `${folder()}/${name}`);

@@ -157,7 +157,7 @@ const park = async (queue: string, types?: string[]) => {
 };
 const perHour = (tasks: number, burst: number) => ({ rate: { tasks, perMs: hourMs, burst } });
 
-describe.each(['in the main lane', 'parked'])('A limited key whose tasks are %s', (place) => {
+describe.each(['in the main lane', 'parked'])('A limited key whose tasks are %s @nightly', (place) => {
   const prepare = async (queue: string, own: object, types?: string[]) => {
     await change(queue, 'set-limits', own);
     if (place === 'parked') await park(queue, types);
