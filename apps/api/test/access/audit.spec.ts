@@ -47,8 +47,9 @@ const make = (caller: Call, name: string, { params = {}, body, as = caller }: Pr
   return as(route.method, addressOf(route, params), body);
 };
 
-/** Whether a route is audited for every caller. */
+/** Whether a route is audited for every caller. A handler's pause needs only "work", but it stops a customer. */
 const isAdministrative = (name: string): boolean => {
+  if (name === 'pauseLimitKeyOfTask') return true;
   const { permission } = routeNamed(name);
   return typeof permission === 'string' || permission.some((one) => one === 'operate' || one === 'admin');
 };
