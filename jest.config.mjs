@@ -1,3 +1,4 @@
+// @ts-check
 import { swcOptions } from './tools/testing/jest/source-hooks.mjs';
 import { subjects } from './tools/testing/parts.mjs';
 import { readTestServers } from './tools/testing/test-run.mjs';
