@@ -25,8 +25,8 @@ const shared = { ...common, runtime: '<rootDir>/tools/testing/jest/shared-runtim
 
 /** These tests replace timers or modules, which needs Jest's sandbox (ADR 44). */
 const sandboxed = [
-  '<rootDir>/apps/api/src/core/claim/long-poll-queue.spec.ts',
-  '<rootDir>/apps/api/src/core/claim/long-poll-queues.spec.ts',
+  '<rootDir>/apps/api/src/core/long-poll/long-poll-queue.spec.ts',
+  '<rootDir>/apps/api/src/core/long-poll/long-poll-queues.spec.ts',
   '<rootDir>/apps/api/src/core/transaction/blocked-connections.spec.ts',
   '<rootDir>/apps/api/src/database/commit-watch.spec.ts',
   '<rootDir>/apps/api/src/features/events/events.service.spec.ts',

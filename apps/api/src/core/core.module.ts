@@ -9,7 +9,7 @@ import { AddressGuard } from '../outbound/address-guard.js';
 import { Cursors } from '../shared/cursor.js';
 import { Keyring } from '../shared/keyring.js';
 import { WorkersSeen } from '../store/leases/workers.js';
-import { LongPollQueues } from './claim/long-poll-queues.js';
+import { LongPollQueues } from './long-poll/long-poll-queues.js';
 import { RefusedLeases } from './claim/refused-leases.js';
 import { WorkerCalls } from './claim/worker-calls.js';
 import { ErrorGroupFolding } from './error-groups.js';

@@ -10,7 +10,7 @@ import { until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls, untilWaiting } from '@spool/test-bed/support/task-calls.js';
-import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
+import { LongPollQueues } from '../../src/core/long-poll/long-poll-queues.js';
 
 const spool = setUpSpool();
 const calls = new TaskCalls(spool.call);

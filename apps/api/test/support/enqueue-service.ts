@@ -1,4 +1,4 @@
-import { DirectClaims } from '../../src/core/claim/direct-claims.js';
+import { DirectClaims } from '../../src/core/long-poll/direct-claims.js';
 import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
 
 /** The service of a replica at which no caller waits. */

@@ -20,7 +20,7 @@ import { failedOutcome } from '../../src/core/change/failure.js';
 import { repair } from '../../src/core/change/repair.js';
 import { WorkerCalls } from '../../src/core/claim/worker-calls.js';
 import { RefusedLeases } from '../../src/core/claim/refused-leases.js';
-import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
+import { LongPollQueues } from '../../src/core/long-poll/long-poll-queues.js';
 import { ErrorGroupFolding } from '../../src/core/error-groups.js';
 import { loadLockedTasks } from '../../src/core/transaction/locked-tasks.js';
 import { Notifier } from '../../src/core/transaction/notifier.js';

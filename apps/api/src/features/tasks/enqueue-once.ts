@@ -1,5 +1,5 @@
 import type { EnqueuedTask } from '@spool/contracts';
-import type { DirectClaims } from '../../core/claim/direct-claims.js';
+import type { DirectClaims } from '../../core/long-poll/direct-claims.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import { firstOfEachKey, LockedKeys } from '../../http/idempotency.js';
 import { RawJson } from '../../http/json.js';

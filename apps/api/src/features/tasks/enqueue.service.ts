@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EnqueuedTask, NewTask } from '@spool/contracts';
-import { LongPollQueues } from '../../core/claim/long-poll-queues.js';
+import { LongPollQueues } from '../../core/long-poll/long-poll-queues.js';
 import { QueueSeparated } from '../../core/transaction/batch-errors.js';
 import { taskBatches } from '../../core/transaction/call-batcher.js';
 import { type Sharing, type LockWatch, QueueBatcher } from '../../core/transaction/queue-batcher.js';

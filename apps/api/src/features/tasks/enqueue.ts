@@ -8,7 +8,7 @@ import {
   type PlacedTask,
   placeTasks,
 } from '../../core/change/insert.js';
-import type { DirectClaims } from '../../core/claim/direct-claims.js';
+import type { DirectClaims } from '../../core/long-poll/direct-claims.js';
 import { CallsRefused } from '../../core/transaction/batch-errors.js';
 import { divideByCall } from '../../core/transaction/call-batcher.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';

@@ -6,7 +6,7 @@ import { holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { setUpReplicas } from '@spool/test-bed/support/task-calls.js';
 import { neverMs, setUpTimers } from '@spool/test-bed/support/timers.js';
-import { LongPollQueues } from '../../../src/core/claim/long-poll-queues.js';
+import { LongPollQueues } from '../../../src/core/long-poll/long-poll-queues.js';
 
 const { spool, sibling, here } = setUpReplicas();
 const timers = setUpTimers();

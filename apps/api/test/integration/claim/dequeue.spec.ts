@@ -13,8 +13,8 @@ import {
   untilWaiting,
 } from '@spool/test-bed/support/task-calls.js';
 import { setUpTimers, steadyTransactions } from '@spool/test-bed/support/timers.js';
-import { LongPollQueue } from '../../../src/core/claim/long-poll-queue.js';
-import { LongPollQueues } from '../../../src/core/claim/long-poll-queues.js';
+import { LongPollQueue } from '../../../src/core/long-poll/long-poll-queue.js';
+import { LongPollQueues } from '../../../src/core/long-poll/long-poll-queues.js';
 import { Database } from '../../../src/database/database.js';
 import { readInstallationNumbers } from '../../../src/store/monitoring/installation-numbers.js';
 import { openRequest } from '../../support/fuzz-requests.js';

@@ -4,7 +4,7 @@ import { SpoolClient } from '@spool/client';
 import type { LeasedTask, LeaseTerms } from '@spool/contracts';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { setUpReplicas } from '@spool/test-bed/support/task-calls.js';
-import { LongPollQueues } from '../../../src/core/claim/long-poll-queues.js';
+import { LongPollQueues } from '../../../src/core/long-poll/long-poll-queues.js';
 import { readClock } from '../../../src/store/sql/clock.js';
 
 const { spool, here } = setUpReplicas();

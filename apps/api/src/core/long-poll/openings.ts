@@ -5,7 +5,7 @@ import { ReadyReader } from '../../store/claim/ready-reader.js';
 import { isLimited } from '../../store/queues/queues.js';
 import type { LaneScans } from '../transaction/lane-scans.js';
 import { digestOf, type TypeFilter } from '../transaction/type-scans.js';
-import { findFirstLanes, findParkedOfTypes, openLanes } from './open-lanes.js';
+import { findFirstLanes, findParkedOfTypes, openLanes } from '../claim/open-lanes.js';
 import {
   admit,
   type Asking,
@@ -14,10 +14,10 @@ import {
   readRooms,
   type StoredRoom,
   unlimitedRoom,
-} from './rooms.js';
+} from '../claim/rooms.js';
 
 /**
- * What a claim could do in a queue. Lanes and parked tasks are explained in `key-lanes.ts`.
+ * What a claim could do in a queue. Lanes and parked tasks are explained in `claim/key-lanes.ts`.
  * - `none`: the queue's limits or its breaker let no task start.
  * - `claim`: a claim is worth running even if no task in the main lane is due, for example to take a parked task.
  * - `main-lane`: a claim can take only tasks from the main lane.

@@ -3,9 +3,9 @@ import { batchesWithin } from '../../shared/collections.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import { inTraces } from '../../telemetry/tracing.js';
 import type { TypeFilter } from '../transaction/type-scans.js';
-import { type ClaimRequest, isExchanging } from './claim-request.js';
+import { type ClaimRequest, isExchanging } from '../claim/claim-request.js';
 import type { Waiter } from './waiter.js';
-import type { ClaimResult } from './worker-calls.js';
+import type { ClaimResult } from '../claim/worker-calls.js';
 
 /** Claims tasks for several callers in one transaction. */
 type ClaimForAll = (requests: readonly ClaimRequest[]) => Promise<ClaimResult>;

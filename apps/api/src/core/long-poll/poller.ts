@@ -9,7 +9,7 @@ import { digestOf } from '../transaction/type-scans.js';
 import { type DueQueues, IdleQueues, noneIdle } from './idle-queues.js';
 import type { LongPollQueue } from './long-poll-queue.js';
 import { readOpenings, type RoomOpening } from './openings.js';
-import type { Asking } from './rooms.js';
+import type { Asking } from '../claim/rooms.js';
 import type { BlockedCallers, TurnNotes } from './turn-notes.js';
 import { TypePoll } from './type-poll.js';
 

@@ -5,13 +5,13 @@ import { Metrics } from '../../telemetry/metrics.js';
 import { Notifier } from '../transaction/notifier.js';
 import { TaskTransactions } from '../transaction/task-transactions.js';
 import { includesFor, type TypeFilter } from '../transaction/type-scans.js';
-import type { ClaimRequest } from './claim-request.js';
+import type { ClaimRequest } from '../claim/claim-request.js';
 import { DirectClaims } from './direct-claims.js';
 import { LongPollQueue } from './long-poll-queue.js';
 import { pollEveryMs, Poller } from './poller.js';
 import { TurnNotes } from './turn-notes.js';
 import type { Share, Waiter } from './waiter.js';
-import { type ClaimResult, WorkerCalls } from './worker-calls.js';
+import { type ClaimResult, WorkerCalls } from '../claim/worker-calls.js';
 
 const afterFailureMs = 500;
 

@@ -1,11 +1,11 @@
 import { describe, expect, it, jest } from '@jest/globals';
 import { queueConfiguration } from '@spool/contracts';
 import { noAttributes } from '../../store/tasks/task-attributes.js';
-import type { ClaimedTask } from './lease-tasks.js';
-import type { ClaimRequest } from './claim-request.js';
+import type { ClaimedTask } from '../claim/lease-tasks.js';
+import type { ClaimRequest } from '../claim/claim-request.js';
 import { LongPollQueue } from './long-poll-queue.js';
 import { type Share, Waiter } from './waiter.js';
-import type { ClaimResult } from './worker-calls.js';
+import type { ClaimResult } from '../claim/worker-calls.js';
 
 const record = {
   id: 7,

@@ -1,6 +1,6 @@
 import { currentTraces } from '../../telemetry/tracing.js';
-import type { ClaimRequest } from './claim-request.js';
-import type { ClaimedTask } from './lease-tasks.js';
+import type { ClaimRequest } from '../claim/claim-request.js';
+import type { ClaimedTask } from '../claim/lease-tasks.js';
 
 /** The result of a dequeue: the claimed tasks, an empty list if the wait ended, or null if the queue does not exist. */
 export type Share = readonly ClaimedTask[] | null;

@@ -6,9 +6,9 @@ import type { ReadyKind } from '../../store/claim/turns.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { TaskTransactions } from '../transaction/task-transactions.js';
 import { digestOf } from '../transaction/type-scans.js';
-import { lockRooms } from './lock-rooms.js';
+import { lockRooms } from '../claim/lock-rooms.js';
 import type { LongPollQueue } from './long-poll-queue.js';
-import { admit, type QueueRoom, readRoom, type StoredRoom, storeRooms } from './rooms.js';
+import { admit, type QueueRoom, readRoom, type StoredRoom, storeRooms } from '../claim/rooms.js';
 import { TurnSearch } from './turn-search.js';
 
 /** Waiting callers that a limit may be keeping from a task, with the room that the poller has read. */

@@ -4,11 +4,11 @@ import type { Arrival, PlacedTask } from '../change/insert.js';
 import { QueueSeparated } from '../transaction/batch-errors.js';
 import type { LimitWaits } from '../transaction/limit-waits.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
-import { type ClaimGroup, mayReserve } from './claim-request.js';
-import { type Claim, claimTasks } from './claim.js';
+import { type ClaimGroup, mayReserve } from '../claim/claim-request.js';
+import { type Claim, claimTasks } from '../claim/claim.js';
 import type { LongPollQueue } from './long-poll-queue.js';
-import { maxSharedPayloadBytes } from './main-lane.js';
-import type { ClaimResult, WorkerCalls } from './worker-calls.js';
+import { maxSharedPayloadBytes } from '../claim/main-lane.js';
+import type { ClaimResult, WorkerCalls } from '../claim/worker-calls.js';
 
 interface WaitingGroup extends ClaimGroup {
   readonly respond: (result: Promise<ClaimResult>) => void;

@@ -2,8 +2,8 @@ import { findNextPages, findReadyKinds, type LaneCursor, type ReadyKind } from '
 import type { Sql } from '../../database/pipelined-session.js';
 import { firstPosition } from '../../store/claim/ready-index.js';
 import { pauseFactor } from '../transaction/type-scans.js';
-import { lanesPerPage } from './open-lanes.js';
-import { admit, type QueueRoom } from './rooms.js';
+import { lanesPerPage } from '../claim/open-lanes.js';
+import { admit, type QueueRoom } from '../claim/rooms.js';
 
 const front = { lanes: 10, entries: 20 } as const;
 const step = { lanes: 20, entries: 4_000 } as const;
