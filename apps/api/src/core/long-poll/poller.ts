@@ -4,7 +4,7 @@ import type { Bookmarks } from '../../store/claim/bookmarks.js';
 import { type QueueRecord, revisionOf } from '../../store/queues/queues.js';
 import type { QueueWait } from '../../store/claim/ready-index.js';
 import type { Notifier } from '../transaction/notifier.js';
-import type { RowCache } from '../transaction/row-cache.js';
+import type { ReplicaCache } from '../transaction/replica-cache.js';
 import { digestOf } from '../transaction/type-scans.js';
 import { type DueQueues, IdleQueues, noneIdle } from './idle-queues.js';
 import type { LongPollQueue } from './long-poll-queue.js';
@@ -34,7 +34,7 @@ export class Poller {
 
   constructor(
     private readonly database: Database,
-    private readonly cache: Pick<RowCache, 'bookmarks' | 'laneScans'>,
+    private readonly cache: Pick<ReplicaCache, 'bookmarks' | 'laneScans'>,
     private readonly notifier: Notifier,
     private readonly turnNotes: TurnNotes,
   ) {

@@ -17,7 +17,7 @@ import type { TransactionPurpose } from '../../telemetry/transaction-kinds.js';
 import { CounterShards } from './counter-shards.js';
 import { LimitWaits } from './limit-waits.js';
 import { Notifier } from './notifier.js';
-import { RowCache } from './row-cache.js';
+import { ReplicaCache } from './replica-cache.js';
 import { QueueStatsRecorder } from './stats-recorder.js';
 import { SeparatedQueues } from './separated-queues.js';
 import { UnwrittenAttempts } from './unwritten-attempts.js';
@@ -55,7 +55,7 @@ export class TaskTransaction {
 
   constructor(
     readonly sql: Sql,
-    readonly cache = new RowCache(),
+    readonly cache = new ReplicaCache(),
     readonly limitWaits = new LimitWaits(),
   ) {}
 
@@ -95,7 +95,7 @@ const changesTasks = ({ kind }: TransactionPurpose, { counters }: TaskTransactio
 
 /** Runs every transaction that changes tasks. */
 export class TaskTransactions {
-  readonly cache = new RowCache();
+  readonly cache = new ReplicaCache();
   readonly bookmarks = this.cache.bookmarks;
   readonly separated: SeparatedQueues;
   readonly limitWaits: LimitWaits;

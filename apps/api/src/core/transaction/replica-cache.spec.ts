@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
-import { RowCache } from './row-cache.js';
+import { ReplicaCache } from './replica-cache.js';
 
-describe('The row cache', () => {
+describe('The replica cache', () => {
   it('forgets the tasks and queues that it has not seen for three minutes', () => {
-    const cache = new RowCache();
+    const cache = new ReplicaCache();
     const note = (id: number) => {
       cache.noteQueue({ id, name: `queue-${id}` });
       cache.noteLocations([{ id: String(id), queueId: id, threadKey: null }]);

@@ -29,11 +29,13 @@ export interface PausedKeys {
 }
 
 /**
- * Caches recently read queues, and the queue and thread of each task that this replica handed out. This lets a
- * transaction lock all the rows that it needs in one round trip. Correctness does not depend on the cache: the
- * transaction rereads each row under its locks, and is retried if an entry was stale.
+ * What a replica remembers between transactions: rows, how far it has scanned, and the features in use.
+ *
+ * The rows are recently read queues, and the queue and thread of each task that this replica handed out. They let a
+ * transaction lock all that it needs in one round trip. The transaction rereads each row under its locks, and is
+ * retried if an entry was stale.
  */
-export class RowCache {
+export class ReplicaCache {
   readonly typeScans = new TypeScans();
   readonly laneScans = new LaneScans();
   /** The queues whose front has more blocked tasks (their limit keys are full) than a claim can scan past. */
