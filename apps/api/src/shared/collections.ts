@@ -64,3 +64,18 @@ export const dropOldest = (map: Map<string, unknown>, limit: number): void => {
   const [oldest] = map.keys();
   if (map.size > limit && oldest !== undefined) map.delete(oldest);
 };
+
+/**
+ * A cache that empties itself when a new key would exceed its size. Dropping only the first entry would be slow,
+ * because V8 walks over all deleted entries.
+ */
+export class BoundedMap<Key, Value> extends Map<Key, Value> {
+  constructor(private readonly maxSize: number) {
+    super();
+  }
+
+  override set(key: Key, value: Value): this {
+    if (this.size >= this.maxSize && !this.has(key)) this.clear();
+    return super.set(key, value);
+  }
+}

@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { maxNotes, noteMs } from '@spool/thread-engine';
 import type { Database } from '../../database/database.js';
+import { BoundedMap } from '../../shared/collections.js';
 import { ReadyReader } from '../../store/claim/ready-reader.js';
 import type { ReadyKind } from '../../store/claim/turns.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
@@ -36,7 +37,7 @@ const maxQueues = 1_000;
  * poll finds the same callers again, and a note that stays ends by itself.
  */
 export class TurnNotes {
-  private readonly queues = new Map<number, FullQueue>();
+  private readonly queues = new BoundedMap<number, FullQueue>(maxQueues);
   /** The queues that wait for a search, each as the poller has last read it. */
   private readonly pending = new Map<FullQueue, BlockedCallers>();
   /** The long polls that have a note, each with its queue. */
@@ -52,7 +53,6 @@ export class TurnNotes {
 
   /** Searches for the tasks of these callers, and writes the notes that they lack. */
   look(all: readonly BlockedCallers[]): void {
-    if (this.queues.size > maxQueues) this.queues.clear();
     for (const blocked of all) {
       const full = this.queues.get(blocked.queue.id) ?? { search: new TurnSearch(), longPolls: new Set() };
       full.longPolls.add(blocked.callers);

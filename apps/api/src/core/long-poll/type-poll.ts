@@ -1,4 +1,5 @@
 import type { ReadyPosition } from '@spool/thread-engine';
+import { BoundedMap } from '../../shared/collections.js';
 import { firstPosition, type ReadyStep, type SeenTypes } from '../../store/claim/ready-index.js';
 import type { ReadyTypes } from '../../store/claim/ready-notices.js';
 import { pauseFactor } from '../transaction/type-scans.js';
@@ -24,7 +25,7 @@ interface QueueScan {
  * during the pause, because most new tasks arrive there.
  */
 export class TypePoll {
-  private readonly scans = new Map<number, QueueScan>();
+  private readonly scans = new BoundedMap<number, QueueScan>(maxQueues);
 
   /** Scans the next page of a queue with `read`, and returns the task types found. `now` is a clock in milliseconds. */
   async step(
@@ -58,7 +59,6 @@ export class TypePoll {
   private scanOf(queueId: number): QueueScan {
     const known = this.scans.get(queueId);
     if (known !== undefined) return known;
-    if (this.scans.size >= maxQueues) this.scans.clear();
     const scan = { position: firstPosition, spentMs: 0, nextAtMs: 0, lastRank: 0 };
     this.scans.set(queueId, scan);
     return scan;

@@ -16,7 +16,7 @@ export class BlockedConnections {
   private readonly waiting = new Set<Waiting>();
   /** The queue of each running transaction. */
   private readonly running: string[] = [];
-  private readonly max: number;
+  readonly max: number;
 
   constructor(poolSize: number) {
     this.max = Math.max(1, Math.floor(poolSize / 2));

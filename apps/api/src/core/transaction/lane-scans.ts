@@ -3,7 +3,8 @@
  * `type-scans.ts` does the same for the main lane.
  */
 import type { ReadyPosition } from '@spool/thread-engine';
-import { pauseFactor, type ScanFilter } from './type-scans.js';
+import { BoundedMap } from '../../shared/collections.js';
+import { pauseFactor, type ScanFilter, scanKeyOf } from './type-scans.js';
 
 const maxKept = 200;
 const longestKeptMs = 5_000;
@@ -30,11 +31,11 @@ interface KeptScans {
  * meanwhile can be missed until the cache expires, unless it becomes the first task in its lane.
  */
 export class LaneScans {
-  private readonly kept = new Map<string, KeptScans>();
+  private readonly kept = new BoundedMap<string, KeptScans>(maxKept);
 
   /** Returns the cached scans for a queue and a filter, as a map by limit key. */
   of(queueId: number, filter: ScanFilter, nowMs: number): ReadonlyMap<string, LaneScan> | undefined {
-    const key = keyOf(queueId, filter);
+    const key = scanKeyOf(queueId, filter);
     if (nowMs >= (this.kept.get(key)?.validUntilMs ?? Infinity)) this.kept.delete(key);
     return this.kept.get(key)?.byLane;
   }
@@ -44,8 +45,7 @@ export class LaneScans {
     scans: Iterable<readonly [string, LaneScan]>,
     { nowMs, spentMs }: { readonly nowMs: number; readonly spentMs: number },
   ): void {
-    if (this.kept.size >= maxKept) this.kept.clear();
-    const key = keyOf(queueId, filter);
+    const key = scanKeyOf(queueId, filter);
     const kept = this.kept.get(key) ?? {
       queueId,
       filter,
@@ -64,5 +64,3 @@ export class LaneScans {
       if (kept.queueId === queueId && kept.filter.has(type)) kept.byLane.delete(limitKey);
   }
 }
-
-const keyOf = (queueId: number, filter: ScanFilter): string => `${queueId} ${filter.key}`;

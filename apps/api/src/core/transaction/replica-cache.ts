@@ -1,3 +1,4 @@
+import { BoundedMap } from '../../shared/collections.js';
 import { Bookmarks } from '../../store/claim/bookmarks.js';
 import type { ReadyKind } from '../../store/claim/turns.js';
 import type { OverrideNow } from '../../store/queues/overrides.js';
@@ -45,9 +46,9 @@ export class ReplicaCache {
   readonly bookmarks = new Bookmarks();
   /** The features that this replica has recorded as in use in `schema_floor`. Replicas that lack them stop serving. */
   readonly features = new Set<Feature>();
-  private readonly queuesById = new Map<number, NotedQueue>();
-  private readonly queuesByName = new Map<string, NotedQueue>();
-  private readonly locations = new Map<string, TaskLocation & Noted>();
+  private readonly queuesById = new BoundedMap<number, NotedQueue>(maxQueues);
+  private readonly queuesByName = new BoundedMap<string, NotedQueue>(maxQueues);
+  private readonly locations = new BoundedMap<string, TaskLocation & Noted>(maxLocations);
   private readonly pausedKeys = new Map<number, PausedKeys & Noted>();
   /** When `prune` last ran. New entries are stamped with this time, which saves reading the clock for each task. */
   private prunedAtMs = performance.now();
@@ -69,8 +70,6 @@ export class ReplicaCache {
   }
 
   noteQueue(queue: QueueRecord): void {
-    makeRoom(this.queuesById, maxQueues);
-    makeRoom(this.queuesByName, maxQueues);
     const noted = { queue, notedAtMs: this.prunedAtMs };
     this.queuesById.set(queue.id, noted);
     this.queuesByName.set(queue.name, noted);
@@ -107,10 +106,8 @@ export class ReplicaCache {
 
   /** Caches the queue and the thread of each task. */
   noteLocations(tasks: readonly TaskLocation[]): void {
-    for (const { id, queueId, threadKey } of tasks) {
-      makeRoom(this.locations, maxLocations);
+    for (const { id, queueId, threadKey } of tasks)
       this.locations.set(id, { id, queueId, threadKey, notedAtMs: this.prunedAtMs });
-    }
   }
 
   /** Forgets tasks that have ended. */
@@ -122,8 +119,3 @@ export class ReplicaCache {
     return this.locations.get(id);
   }
 }
-
-/** Empties a full map. Dropping only the first entry would be slow, because V8 walks over all deleted entries. */
-const makeRoom = <Key>(map: Map<Key, unknown>, size: number): void => {
-  if (map.size > size) map.clear();
-};

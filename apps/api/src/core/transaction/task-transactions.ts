@@ -109,7 +109,7 @@ export class TaskTransactions {
   ) {
     notifier.onReady((queueId, ready) => this.cache.typeScans.notice(queueId, ready));
     this.separated = new SeparatedQueues(database.pool.size);
-    this.limitWaits = new LimitWaits(Math.max(1, Math.floor(database.pool.size / 2)));
+    this.limitWaits = new LimitWaits(this.separated.connections.max);
   }
 
   /**

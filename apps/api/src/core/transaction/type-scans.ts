@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import { comparePositions, everyTypeDigest, type ReadyPosition } from '@spool/thread-engine';
+import { BoundedMap } from '../../shared/collections.js';
 import { firstPosition, type ReadyFilter } from '../../store/claim/ready-index.js';
 import type { ReadyTypes } from '../../store/claim/ready-notices.js';
 
@@ -115,29 +116,30 @@ export class TypeScan {
  * another replica does, the task is found when the cached position expires, after twenty times the scan's duration.
  */
 export class TypeScans {
-  private readonly kept = new Map<string, TypeScan>();
+  private readonly kept = new BoundedMap<string, TypeScan>(maxKept);
   /**
    * The depths of scans that were too short to be cached. A type that takes turns with a backlog ahead of it makes such
    * a scan in every claim, which needs several round trips unless its first page is large enough.
    */
-  private readonly depths = new Map<string, { readonly depth: number; readonly untilMs: number }>();
+  private readonly depths = new BoundedMap<string, { readonly depth: number; readonly untilMs: number }>(
+    maxKept,
+  );
   /** Maps each running scan to the lowest rank among the matching tasks that became eligible since it began. */
   private readonly running = new Map<TypeScan, number>();
 
   /** Starts a scan at the cached position if that is still valid, and otherwise at the front of the queue. */
   begin(queueId: number, filter: ScanFilter, nowMs: number): TypeScan {
-    const known = this.kept.get(keyOf(queueId, filter));
+    const known = this.kept.get(scanKeyOf(queueId, filter));
     const isValid = known !== undefined && nowMs < known.validUntilMs;
     const scan = isValid ? known.resumed() : new TypeScan(queueId, filter);
-    const recent = isValid ? undefined : this.depths.get(keyOf(queueId, filter));
+    const recent = isValid ? undefined : this.depths.get(scanKeyOf(queueId, filter));
     scan.depth = recent !== undefined && nowMs < recent.untilMs ? recent.depth : 0;
     this.running.set(scan, Infinity);
     return scan;
   }
 
   noteDepth({ queueId, filter }: TypeScan, depth: number, nowMs: number): void {
-    if (this.depths.size >= maxKept) this.depths.clear();
-    this.depths.set(keyOf(queueId, filter), { depth, untilMs: nowMs + depthKeptMs });
+    this.depths.set(scanKeyOf(queueId, filter), { depth, untilMs: nowMs + depthKeptMs });
   }
 
   /** Ends a scan, and caches its position if it was long. `isFinished` means it found a task or reached the end. */
@@ -146,7 +148,7 @@ export class TypeScans {
     this.running.delete(scan);
     if (scan.passedTasks <= exactTasks) return;
     if (isFinished) scan.validUntilMs = Math.min(scan.validUntilMs, nowMs + pauseFactor * scan.spentMs);
-    const key = keyOf(scan.queueId, scan.filter);
+    const key = scanKeyOf(scan.queueId, scan.filter);
     const known = this.kept.get(key);
     if (
       known !== undefined &&
@@ -156,7 +158,6 @@ export class TypeScans {
       known.validUntilMs = Math.min(known.validUntilMs, scan.validUntilMs);
       return;
     }
-    if (known === undefined && this.kept.size >= maxKept) this.kept.clear();
     this.kept.set(key, scan);
   }
 
@@ -171,4 +172,4 @@ export class TypeScans {
   }
 }
 
-const keyOf = (queueId: number, filter: ScanFilter): string => `${queueId} ${filter.key}`;
+export const scanKeyOf = (queueId: number, filter: ScanFilter): string => `${queueId} ${filter.key}`;

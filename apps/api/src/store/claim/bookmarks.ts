@@ -7,6 +7,7 @@
  * - A "look" begins at the bookmark, and moves it forward.
  * - A "sweep" begins at the start of the index, and moves the bookmark back if it finds an earlier task.
  */
+import { BoundedMap } from '../../shared/collections.js';
 import { type Bookmark, indexStart } from './ready-index.js';
 import type { ReadyNotices } from './ready-notices.js';
 
@@ -80,7 +81,7 @@ const maxUsedQueues = 10_000;
 export class Bookmarks {
   readonly byQueue = new Map<number, QueueBookmark>();
   /** Map from queue id to the time spent on that queue since its read speed was last measured. */
-  readonly usedMs = new Map<number, number>();
+  readonly usedMs = new BoundedMap<number, number>(maxUsedQueues);
   /** How many reads have begun at a bookmark. */
   reads = 0;
 
@@ -111,7 +112,6 @@ export class Bookmarks {
   }
 
   noteUse(queueId: number, spentMs: number): void {
-    if (this.usedMs.size >= maxUsedQueues) this.usedMs.clear();
     this.usedMs.set(queueId, (this.usedMs.get(queueId) ?? 0) + spentMs);
   }
 }
