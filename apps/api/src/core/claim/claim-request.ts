@@ -55,3 +55,11 @@ export const isExchanging = ({ dequeueDigest, leaseMsOf }: ClaimRequest): boolea
  */
 export const mayReserve = ({ configuration }: QueueRecord, { lookahead = 0 }: ClaimRequest): boolean =>
   configuration.lookahead > 0 && lookahead > 0;
+
+/**
+ * What a queue has for a group of callers. Searches, claims, long polls and the poller all use these words:
+ * - `ready`: there may be tasks, so a claim is worth running.
+ * - `empty`: no task is ready.
+ * - `blocked`: a limit, the breaker or a pause may be holding tasks back.
+ */
+export type Availability = 'ready' | 'empty' | 'blocked';

@@ -19,7 +19,7 @@ import { QueueSeparated } from '../transaction/batch-errors.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { digestOf } from '../transaction/type-scans.js';
 import { conflictOverLimits, findClaimedQueues, hasSameLimits } from './claimed-queues.js';
-import type { ClaimGroup } from './claim-request.js';
+import type { Availability, ClaimGroup } from './claim-request.js';
 import { lockInAllLanes } from './key-lanes.js';
 import { type Chosen, type ClaimShares, insertLeasesOf } from './lease-tasks.js';
 import { lockRooms } from './lock-rooms.js';
@@ -31,15 +31,12 @@ import { admit, loadNotedKeys, storeRooms, unlimitedRoom } from './rooms.js';
 import { Suspects } from './suspects.js';
 
 /**
- * What is left in the queue for a group of callers after their claim:
- * - `ready`: there may be more tasks, so the callers that got none should claim again.
- * - `empty`: no task is ready.
- * - `blocked`: a limit, the breaker or a pause may be holding tasks back. Also used if the group's claim was skipped.
+ * What is left in the queue for a group of callers after their claim. A skipped claim leaves `blocked`.
  * - `suspects`: only suspects are left, and none of these workers may take them (R33).
  * - `yielded`: there are tasks, but the last slot or token is kept for waiting workers of other task types (L9).
  * - `locked`: unknown, because another transaction has locked the queue's limits.
  */
-export type Remainder = 'ready' | 'empty' | 'blocked' | 'suspects' | 'yielded' | 'locked';
+export type Remainder = Availability | 'suspects' | 'yielded' | 'locked';
 
 /**
  * The result of a claim for one group. `shares` returns each request's tasks with their lease tokens. Call it after the

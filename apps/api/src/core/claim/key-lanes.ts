@@ -62,7 +62,7 @@ export const lockInAllLanes = async (selection: Selection): Promise<LockedReady>
     const chosen = fittingResponse(merge.chosen);
     const { locked, missed } = await lockParked(selection, chosen.filter(isParked));
     if (missed.length === 0)
-      return { tasks: [...chosen.filter(isLocked), ...locked].sort(comparePositions), end: 'stopped' };
+      return { tasks: [...chosen.filter(isLocked), ...locked].sort(comparePositions), end: 'ready' };
     for (const { id } of missed) skippedIds.add(id);
     if (round === 0) continue;
     // Look further ahead for tasks that cannot be locked. A lane may begin with thousands of locked or expired tasks,

@@ -21,6 +21,7 @@ import {
   withoutKeys,
   withoutSuspects,
 } from '../transaction/type-scans.js';
+import type { Availability } from './claim-request.js';
 import type { QueueRoom } from './rooms.js';
 
 /** The largest payload that a claim takes in a shared transaction. This bounds how much that transaction reads. */
@@ -45,14 +46,10 @@ export interface Selection extends QueueRoom {
 export interface LockedReady {
   readonly tasks: readonly ReadyTask[];
   /**
-   * Why the search has ended:
-   * - `empty`: the queue has no further ready task.
-   * - `blocked`: the queue's limits or its breaker let no task start, so nothing was searched.
-   * - `unfinished`: the transaction has read as much as it may, and the next claim continues the search.
-   * - `stopped`: any other reason, such as a full response, full keys or a probe that is left to other workers. The
-   *   search may have locked no task, and the queue may have more.
+   * What the search has left. It is `blocked` only if nothing was searched, and can be `ready` although no task was
+   * locked. `unfinished` means that the transaction has read as much as it may, and the next claim continues.
    */
-  readonly end: 'stopped' | 'empty' | 'unfinished' | 'blocked';
+  readonly end: Availability | 'unfinished';
   readonly retryInMs?: number;
 }
 
@@ -112,7 +109,7 @@ class LockedPages {
     this.requireSmall(page.entries);
     this.add(page.tasks.length > this.missing ? page.tasks.sort(comparePositions) : page.tasks);
     const [first] = page.entries;
-    if (this.missing === 0 || (first !== undefined && sizeOf(first) > maxBytes)) return 'stopped';
+    if (this.missing === 0 || (first !== undefined && sizeOf(first) > maxBytes)) return 'ready';
     const tried = countWithin(page.entries, maxBytes, sizeOf);
     if (tried === page.entries.length && tried < entries) return 'empty';
     return page.entries[tried - 1] ?? 'empty';
@@ -186,7 +183,7 @@ const lockFiltered = async (locks: LockedPages, filter: ScanFilter): Promise<End
   const scan = typeScans.begin(queue.id, filter, performance.now());
   let end: End = 'unfinished';
   try {
-    end = locks.missing === 0 ? 'stopped' : await scanAndLock(locks, scan);
+    end = locks.missing === 0 ? 'ready' : await scanAndLock(locks, scan);
     return end;
   } finally {
     typeScans.end(scan, end !== 'unfinished', performance.now());
@@ -224,7 +221,7 @@ const scanAndLock = async (locks: LockedPages, scan: TypeScan): Promise<End> => 
           performance.now(),
         );
       const last = await locks.lockEntries(found);
-      if (last === null) return 'stopped';
+      if (last === null) return 'ready';
       if (last !== found.at(-1) || found.length === limit) {
         // Do not add to `passed` here. Otherwise a few locked tasks could end the scan, and hide the tasks after them.
         after = last;
@@ -236,7 +233,7 @@ const scanAndLock = async (locks: LockedPages, scan: TypeScan): Promise<End> => 
     if (end === null) return 'empty';
     passed += entries;
     // After skipping this many tasks, return what was found rather than keep the callers waiting for more.
-    if (locks.tasks.size > 0 && passed > exactTasks) return 'stopped';
+    if (locks.tasks.size > 0 && passed > exactTasks) return 'ready';
     entries = Math.min(entries * stepEntries.growth, stepEntries.most);
     after = end;
   }

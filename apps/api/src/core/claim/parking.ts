@@ -66,7 +66,7 @@ export const lockUnrefused = async (selection: Selection): Promise<LockedReady> 
       seenKeys.size <= lastStep.fewKeys ? lastStep.ofFewKeys : lastStep.ofManyKeys,
     );
   }
-  return { tasks: allowed, end: allowed.length > 0 ? 'stopped' : 'unfinished' };
+  return { tasks: allowed, end: allowed.length > 0 ? 'ready' : 'unfinished' };
 };
 
 /**
@@ -124,5 +124,5 @@ const lockBehindRefused = async (
     met = [...tasks, ...(await findKeyedBehind(selection, tasks, passing.entries))];
     await admit(selection, met);
   }
-  return { tasks: taken, end: 'stopped' };
+  return { tasks: taken, end: 'ready' };
 };

@@ -27,7 +27,7 @@ export const lockProbe = async (
   { breaker, dueForMs }: { readonly breaker: OpenBreaker; readonly dueForMs: number },
 ): Promise<LockedReady> => {
   const lessUrgent = await lockLessUrgent(selection, breaker);
-  if (lessUrgent.length > 0) return { tasks: lessUrgent, end: 'stopped' };
+  if (lessUrgent.length > 0) return { tasks: lessUrgent, end: 'ready' };
   const candidates = await lockInAllLanes({ ...selection, wanted: probeCandidates(breaker) });
   const probe = chooseProbe(breaker, candidates.tasks);
   if (probe === undefined) return candidates;
@@ -35,8 +35,8 @@ export const lockProbe = async (
   // time to claim it.
   const mayYield = selection.types !== undefined && dueForMs < yieldMs && wasProbed(breaker, probe.id);
   if (mayYield && (await hasUnprobed(selection, breaker)))
-    return { tasks: [], end: 'stopped', retryInMs: yieldMs - dueForMs };
-  return { tasks: [probe], end: 'stopped' };
+    return { tasks: [], end: 'ready', retryInMs: yieldMs - dueForMs };
+  return { tasks: [probe], end: 'ready' };
 };
 
 /**

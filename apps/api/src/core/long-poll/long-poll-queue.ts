@@ -3,21 +3,12 @@ import { batchesWithin } from '../../shared/collections.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import { inTraces } from '../../telemetry/tracing.js';
 import type { TypeFilter } from '../transaction/type-scans.js';
-import { type ClaimRequest, isExchanging } from '../claim/claim-request.js';
+import { type Availability, type ClaimRequest, isExchanging } from '../claim/claim-request.js';
 import type { Waiter } from './waiter.js';
 import type { ClaimResult } from '../claim/worker-calls.js';
 
 /** Claims tasks for several callers in one transaction. */
 type ClaimForAll = (requests: readonly ClaimRequest[]) => Promise<ClaimResult>;
-
-/**
- * What this replica knows about the tasks available to a long poll's callers:
- * - `unknown`: no claim has run yet, or one is running now.
- * - `ready`: there may be tasks, so a claim starts as soon as a caller waits and no other claim is running.
- * - `empty`: there are none until a task becomes ready.
- * - `blocked`: none can start until a slot is freed or some time has passed.
- */
-export type LongPollState = 'unknown' | 'ready' | 'empty' | 'blocked';
 
 /** How long an `empty` state is remembered after the last caller leaves, since workers call again right away. */
 const keptMs = 250;
@@ -49,7 +40,8 @@ const whileLocked = { firstRetryMs: 10, longestRetryMs: 200, keptMs: 3_000 } as 
  * the callers that arrive meanwhile share the next, so that sixty callers cost about as much as one.
  */
 export class LongPollQueue {
-  state: LongPollState = 'unknown';
+  /** `unknown` until a claim has run, and while a claim is running. */
+  state: Availability | 'unknown' = 'unknown';
   /** The queue as the last claim read it. */
   queue: QueueRecord | null = null;
   private readonly waiters = new Set<Waiter>();

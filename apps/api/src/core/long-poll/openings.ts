@@ -3,6 +3,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy } from '../../shared/collections.js';
 import { ReadyReader } from '../../store/claim/ready-reader.js';
 import { isLimited } from '../../store/queues/queues.js';
+import type { Availability } from '../claim/claim-request.js';
 import type { LaneScans } from '../transaction/lane-scans.js';
 import { digestOf, type TypeFilter } from '../transaction/type-scans.js';
 import { findFirstLanes, findParkedOfTypes, openLanes } from '../claim/open-lanes.js';
@@ -16,17 +17,9 @@ import {
   unlimitedRoom,
 } from '../claim/rooms.js';
 
-/**
- * What a claim could do in a queue. Lanes and parked tasks are explained in `claim/key-lanes.ts`.
- * - `none`: the queue's limits or its breaker let no task start.
- * - `claim`: a claim is worth running even if no task in the main lane is due, for example to take a parked task.
- * - `main-lane`: a claim can take only tasks from the main lane.
- * - `main-lane-beside-lanes`: like `main-lane`, but there are also parked tasks that may start once a slot is freed.
- */
-export type Opening = 'none' | 'claim' | 'main-lane' | 'main-lane-beside-lanes';
-
-export interface RoomOpening {
-  readonly opening: Opening;
+export interface Opening {
+  /** What the callers could get apart from the main lane, such as a parked task (see `claim/key-lanes.ts`). */
+  readonly parked: Availability;
   readonly room: StoredRoom;
 }
 
@@ -34,7 +27,7 @@ export const readOpenings = async <Callers extends Asking>(
   sql: Sql,
   laneScans: LaneScans,
   all: readonly Callers[],
-): Promise<Map<Callers, RoomOpening>> => {
+): Promise<Map<Callers, Opening>> => {
   const reader = new ReadyReader(sql);
   const byQueue = [...groupBy(all, ({ queue }) => queue.id).values()];
   const limited = byQueue.flatMap(([first]) =>
@@ -45,15 +38,13 @@ export const readOpenings = async <Callers extends Asking>(
     limited,
     limited.map(({ id }) => id),
   );
-  const ofQueue = async (asking: readonly Callers[]): Promise<(readonly [Callers, RoomOpening])[]> => {
+  const ofQueue = async (asking: readonly Callers[]): Promise<(readonly [Callers, Opening])[]> => {
     const queue = asking[0]?.queue;
     if (queue === undefined) return [];
     const queueRoom = { reader, queue, room: rooms.get(queue.id) ?? unlimitedRoom(queue) };
-    const openingFor = await readOpening({ sql, laneScans }, queueRoom);
+    const parkedFor = await readParked({ sql, laneScans }, queueRoom);
     return await Promise.all(
-      asking.map(
-        async (one) => [one, { opening: await openingFor(one.types), room: queueRoom.room }] as const,
-      ),
+      asking.map(async (one) => [one, { parked: await parkedFor(one.types), room: queueRoom.room }] as const),
     );
   };
   return new Map((await Promise.all(byQueue.map(ofQueue))).flat());
@@ -63,12 +54,12 @@ export const readOpenings = async <Callers extends Asking>(
  * Reads the queue's lanes once for all callers. Returns a function that tells what a claim for the given task types
  * could do.
  */
-const readOpening = async (
+const readParked = async (
   { sql, laneScans }: { readonly sql: Sql; readonly laneScans: LaneScans },
   queueRoom: QueueRoom,
-): Promise<(types: TypeFilter | undefined) => Promise<Opening>> => {
+): Promise<(types: TypeFilter | undefined) => Promise<Availability>> => {
   const { queue, room } = queueRoom;
-  if (room.ofQueue === 0) return () => Promise.resolve('none');
+  if (room.ofQueue === 0) return () => Promise.resolve('blocked');
   const [lanes] = await Promise.all([findFirstLanes(queueRoom, 1), loadNotedKeys(queueRoom)]);
   await admit(queueRoom, lanes);
   // If a key is blocked for a long time, ask for a claim. Only a claim stores the end of that wait on the key's lane,
@@ -76,13 +67,13 @@ const readOpening = async (
   const lacksWait = lanes.some(({ limitKey }) => room.longWaitUntilMsOf(limitKey) !== null);
   return async (types) => {
     // Callers with a note claim at once, because other types may be keeping the room for them (L9).
-    if (lacksWait || room.turns.hasUsable(digestOf(types))) return 'claim';
+    if (lacksWait || room.turns.hasUsable(digestOf(types))) return 'ready';
     for await (const open of openLanes(queueRoom, lanes, 1)) {
-      if (types === undefined) return 'claim';
+      if (types === undefined) return 'ready';
       const reads = open.map((lane) => ({ depth: 1, ...lane }));
       const found = await findParkedOfTypes({ sql, laneScans, queueId: queue.id, filter: types }, reads);
-      if (found.length > 0) return 'claim';
+      if (found.length > 0) return 'ready';
     }
-    return lanes.length === 0 ? 'main-lane' : 'main-lane-beside-lanes';
+    return lanes.length === 0 ? 'empty' : 'blocked';
   };
 };

@@ -8,7 +8,7 @@ import type { ReplicaCache } from '../transaction/replica-cache.js';
 import { digestOf } from '../transaction/type-scans.js';
 import { type DueQueues, IdleQueues, noneIdle } from './idle-queues.js';
 import type { LongPollQueue } from './long-poll-queue.js';
-import { readOpenings, type RoomOpening } from './openings.js';
+import { readOpenings, type Opening } from './openings.js';
 import type { Asking } from '../claim/rooms.js';
 import type { BlockedCallers, TurnNotes } from './turn-notes.js';
 import { TypePoll } from './type-poll.js';
@@ -73,13 +73,14 @@ export class Poller {
     const typed: LongPollQueue[] = [];
     for (const one of running) {
       const { callers, waitMs } = one;
-      const opening = openings.get(one)?.opening ?? 'main-lane';
-      const isDue = opening !== 'none' && waitMs === 0;
-      if (opening === 'claim' || (isDue && callers.types === undefined)) callers.noteReady();
-      else if (opening !== 'main-lane') callers.notePolled('blocked', tookMs);
+      const { parked = 'empty', room } = openings.get(one) ?? {};
+      const hasRoom = room?.ofQueue !== 0;
+      const isDue = hasRoom && waitMs === 0;
+      if (parked === 'ready' || (isDue && callers.types === undefined)) callers.noteReady();
+      else if (parked === 'blocked') callers.notePolled('blocked', tookMs);
       else if (!isDue) callers.notePolled('empty');
       if (isDue && callers.types !== undefined) typed.push(callers);
-      if (opening !== 'none' && waitMs > 0) nextMs = Math.min(nextMs, Math.ceil(waitMs));
+      if (hasRoom && waitMs > 0) nextMs = Math.min(nextMs, Math.ceil(waitMs));
     }
     this.turnNotes.look(blockedOf(openings));
     await this.pollTypes(queueIdsOf(typed));
@@ -102,7 +103,7 @@ export class Poller {
   }
 
   /** Reads what the limits would let a claim take, in each queue that has limits or may have parked tasks (L6). */
-  private async readOpenings(running: readonly Running[]): Promise<Map<Running, RoomOpening>> {
+  private async readOpenings(running: readonly Running[]): Promise<Map<Running, Opening>> {
     const limited = running.filter(({ queue }) => queue.hasHadLimits);
     if (limited.length === 0) return new Map();
     return await this.database.read((sql) => readOpenings(sql, this.cache.laneScans, limited));
@@ -126,12 +127,11 @@ export class Poller {
 }
 
 /** The callers that a limit may be keeping from a ready task, while workers of other types get tasks. */
-const blockedOf = (openings: ReadonlyMap<Running, RoomOpening>): BlockedCallers[] =>
-  [...openings].flatMap(([{ callers, queue, types, waitMs }, { opening, room }]) => {
+const blockedOf = (openings: ReadonlyMap<Running, Opening>): BlockedCallers[] =>
+  [...openings].flatMap(([{ callers, queue, types, waitMs }, { parked, room }]) => {
     const mayHaveFullKey =
-      room.dependsOnKeys &&
-      (opening === 'main-lane-beside-lanes' || (opening === 'main-lane' && waitMs === 0));
-    const isBlocked = (opening === 'none' || mayHaveFullKey) && room.probe === null;
+      room.dependsOnKeys && (parked === 'blocked' || (parked === 'empty' && waitMs === 0));
+    const isBlocked = (room.ofQueue === 0 || mayHaveFullKey) && room.probe === null;
     return isBlocked && room.turns.hasRival(digestOf(types)) ? { callers, queue, room } : [];
   });
 
