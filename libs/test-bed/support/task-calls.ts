@@ -30,7 +30,7 @@ import {
 } from '@spool/contracts';
 import type { ApiResponse, Call } from '@spool/test-bed/caller.js';
 import { z } from 'zod';
-import { LongPollQueues } from '@spool/api/core/claim/long-poll-queues.js';
+import { LongPollQueues } from '@spool/api/core/long-poll/long-poll-queues.js';
 import { TypeFilter } from '@spool/api/core/transaction/type-scans.js';
 import { expectNoRepairs } from './consistency.js';
 import { until } from './eventually.js';
