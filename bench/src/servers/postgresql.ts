@@ -5,6 +5,7 @@ import path from 'node:path';
 import { Client } from 'pg';
 import { findFreePort } from '@spool/test-bed/machine.js';
 import { startServer } from './server-process.js';
+import { untilAccepted } from './until-accepted.js';
 
 /** A private PostgreSQL server. */
 export type PostgresqlServer = Awaited<ReturnType<typeof startPostgresql>>;
@@ -76,7 +77,7 @@ export const startPostgresql = async (folder: string) => {
     processId: server.processId,
     /** Creates an empty database; returns its URL. */
     createDatabase: async (name: string) => {
-      await runStatement(urlOf('postgres'), `CREATE DATABASE ${name}`);
+      await untilAccepted(() => runStatement(urlOf('postgres'), `CREATE DATABASE ${name}`));
       return urlOf(name);
     },
     dropDatabase: (name: string) => runStatement(urlOf('postgres'), `DROP DATABASE ${name} WITH (FORCE)`),

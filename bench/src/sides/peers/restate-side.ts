@@ -1,26 +1,11 @@
 import { once } from 'node:events';
 import { createServer, type Http2Server, type Http2Session } from 'node:http2';
 import type { AddressInfo } from 'node:net';
-import { setTimeout as pause } from 'node:timers/promises';
 import { createEndpointHandler, object, type ObjectContext } from '@restatedev/restate-sdk';
+import { untilAccepted } from '../../servers/until-accepted.js';
 import type { BenchTask } from '../../task.js';
 import { JsonPoster } from '../json-poster.js';
 import type { Endpoint, PushHandler, PushingSide } from '../side.js';
-
-const startTimeoutMs = 30_000;
-
-/** Restate accepts connections before all of its parts serve. */
-const untilAccepted = async (call: () => Promise<unknown>): Promise<unknown> => {
-  const deadlineMs = performance.now() + startTimeoutMs;
-  for (;;) {
-    try {
-      return await call();
-    } catch (error) {
-      if (performance.now() > deadlineMs) throw error;
-      await pause(100);
-    }
-  }
-};
 
 /** A queue is a virtual object. A thread is a key of that object, whose handler runs for one task at a time. */
 export class RestateSide implements PushingSide {
