@@ -4,7 +4,12 @@ import type { Unit } from './readings.js';
 import { isSpool, type SideName } from './sides/catalogue.js';
 import { markdownTable, spreadText } from './tables.js';
 import type { WorkloadName } from './workloads/catalogue.js';
-import { comparedProducts, comparedRates } from './workloads/compared-rates.js';
+import {
+  comparedProducts,
+  comparedRates,
+  everydayLoads,
+  totalProcessorTime,
+} from './workloads/compared-rates.js';
 
 interface Source {
   readonly metric: string;
@@ -89,10 +94,39 @@ const loads: Headline = {
   }),
 };
 
-const boldIfFastest = (cell: Measured, row: readonly Measured[]): string =>
-  row.length > 1 && row.every(({ median }) => median <= cell.median)
-    ? `**${medianText(cell)}**`
-    : medianText(cell);
+type Best = (...medians: number[]) => number;
+
+const boldIf =
+  (best: Best) =>
+  (cell: Measured, row: readonly Measured[]): string =>
+    row.length > 1 && cell.median === best(...row.map(({ median }) => median))
+      ? `**${medianText(cell)}**`
+      : medianText(cell);
+
+const productTables = (corner: string, rows: readonly Row<Measured>[], best: Best): Texts => {
+  const heads = [corner, ...comparedProducts.values()];
+  return {
+    performance: tableText(heads, rows, (cell) => spreadText(cell, cell.unit)),
+    readme: tableText(heads, rows, boldIf(best)),
+  };
+};
+
+const everydayMetrics = { 'Median wait': 'time to the start, median', 'Processor time': totalProcessorTime };
+
+const everyday: Headline = {
+  name: 'everyday',
+  workload: 'everyday-load',
+  rows: Object.entries(everydayMetrics).flatMap(([title, metric]) =>
+    everydayLoads.map((load) => ({
+      title: `${title} at ${load} per second`,
+      cells: [...comparedProducts.keys()].map((side) => ({
+        metric: `at ${load} per second: ${metric}`,
+        side,
+      })),
+    })),
+  ),
+  write: (rows) => productTables('milliseconds per task', rows, Math.min),
+};
 
 const rates: Headline = {
   name: 'rates',
@@ -103,13 +137,7 @@ const rates: Headline = {
       .filter((side) => metric !== comparedRates.lookahead || isSpool(side))
       .map((side) => ({ metric, side })),
   })),
-  write(rows) {
-    const heads = ['tasks per second', ...comparedProducts.values()];
-    return {
-      performance: tableText(heads, rows, (cell) => spreadText(cell, cell.unit)),
-      readme: tableText(heads, rows, boldIfFastest),
-    };
-  },
+  write: (rows) => productTables('tasks per second', rows, Math.max),
 };
 
 type WrittenHeadline = Texts & Pick<Headline, 'name' | 'workload'> & { readonly sources: readonly Source[] };
@@ -132,7 +160,7 @@ const writeHeadline = (headline: Headline, results: readonly RunResult[]): Writt
 export const takeHeadlines = (
   results: readonly RunResult[],
 ): { readonly headlines: readonly WrittenHeadline[]; readonly rest: readonly RunResult[] } => {
-  const headlines = [loads, rates].flatMap((headline) => writeHeadline(headline, results));
+  const headlines = [loads, everyday, rates].flatMap((headline) => writeHeadline(headline, results));
   const rest = results.map((result) => {
     const taken = headlines
       .flatMap(({ workload, sources }) => (workload === result.workload ? sources : []))

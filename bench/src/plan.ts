@@ -48,6 +48,13 @@ export const plan: readonly PlannedWorkload[] = [
     size: { short: 1, full: 3 },
   },
   {
+    workload: 'everyday-load',
+    sides: [...comparedProducts.keys()],
+    moreSides: ['spool-mariadb', ...binlog],
+    rounds: { short: 3, full: 5 },
+    size: { short: 0.3, full: 1 },
+  },
+  {
     workload: 'push-in-many-queues',
     sides: [...spool, 'restate'],
     moreSides: binlog,

@@ -58,6 +58,20 @@ describe('The figures of the README', () => {
     expect(performance).toContain('`npm run bench -- --workload comparison`');
   });
 
+  it('mark the lowest wait and the lowest processor time of the everyday load', () => {
+    const rounds = [...comparedProducts.keys()].map((side, column) => {
+      const readings = [30, 100].flatMap((load) => [
+        [`at ${load} per second: time to the start, median`, 'ms', load + column],
+        [`at ${load} per second: CPU per task in all`, 'ms', load - column],
+      ]);
+      return run('everyday-load', readings, side);
+    });
+    const { readme, performance } = withResults(pages, reported, rounds, header);
+    expect(readme).toContain('| Median wait at 30 per second | **30** | 31 | 32 | 33 | 34 |');
+    expect(readme).toContain('| Processor time at 100 per second | 100 | 99 | 98 | 97 | **96** |');
+    expect(performance).toMatch(/<!-- everyday -->.*\| 97 \| 96 \|.*--workload everyday-load/s);
+  });
+
   it('stay as they are if a product was not measured', () => {
     const rounds = compared.filter(({ side }) => side !== 'pg-boss');
     expect(withResults(pages, reported, rounds, header)).toEqual(pages);

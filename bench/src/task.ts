@@ -1,3 +1,5 @@
+import { randomBytes } from 'node:crypto';
+
 /** A task of the benchmark. It travels as the payload, so that a worker can record which task it received. */
 export interface BenchTask {
   /** Unique in its run. */
@@ -37,6 +39,12 @@ export class TaskGenerator {
     );
   }
 }
+
+/** The text is random, because a repeated letter would make compression look far better than it is. */
+export const padded = (task: BenchTask, payloadBytes: number): BenchTask => {
+  const length = payloadBytes - JSON.stringify({ ...task, note: '' }).length;
+  return { ...task, note: randomBytes(length).toString('base64url').slice(0, length) };
+};
 
 /** Reads a task from a payload. Throws for anything else. */
 export const readTask = (payload: unknown): BenchTask => {

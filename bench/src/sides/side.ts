@@ -51,6 +51,8 @@ export interface Usage {
   readonly lookahead?: number;
   /** The number of busy threads, for which a side chooses its fastest settings. */
   readonly threads?: number;
+  /** The workers mostly wait, so a side chooses its settings for low latency. */
+  readonly hasWaitingWorkers?: boolean;
 }
 
 /** A product with many queues, which takes one task per call. */
@@ -60,6 +62,8 @@ export interface QueuesSide extends OpenSide {
   add(task: BenchTask, queue: string): Promise<void>;
   /** Updates the query planner's statistics, which PostgreSQL's autovacuum would do only after the measurement. */
   analyze?(): Promise<void>;
+  /** Deletes what finished threads have left behind, where the product leaves that to its user. */
+  forgetThreads?(): Promise<void>;
   /** Starts a worker for each queue. The returned function stops the workers, and rejects if any had an error. */
   startWorkers(queues: readonly string[], slots: number, handle: PushHandler): () => Promise<void>;
 }

@@ -12,6 +12,7 @@ import { dayCompletions } from './day-completions.js';
 import { dayQuestions } from './day-questions.js';
 import { dayScans } from './day-scans.js';
 import { dayUpgrade } from './day-upgrade.js';
+import { everydayLoad } from './everyday-load.js';
 import { diskSpace } from './growth/disk-space.js';
 import { largeKeyTables } from './growth/large-key-tables.js';
 import { isolation } from './isolation.js';
@@ -53,6 +54,7 @@ const onSpool = (workload: Workload<SpoolSide>) => runnable(workload, openSpool)
 /** Every workload by its name. */
 export const workloads = {
   comparison: runnable(comparison, openQueuesSide),
+  'everyday-load': runnable(everydayLoad, openQueuesSide),
   'batches-in-threads': onAnySide(threads),
   'batches-without-threads': onAnySide(freeTasks),
   'single-thread': onAnySide(hotThread),

@@ -12,7 +12,11 @@ export const comparedRates = {
   lookahead: 'One thread: the same with lookahead',
 } as const;
 
-/** The sides of the workload `comparison`, with the heads of their columns. */
+/** The tasks per second of the workload `everyday-load`. */
+export const everydayLoads = [30, 100] as const;
+export const totalProcessorTime = 'CPU per task in all';
+
+/** The sides of the workloads `comparison` and `everyday-load`, with the heads of their columns. */
 export const comparedProducts: ReadonlyMap<SideName, string> = new Map([
   ['spool-mysql', 'Spool'],
   ['pg-boss', 'pg-boss'],

@@ -18,11 +18,11 @@ import type { Workload } from './workload.js';
 const loads = [30, 100, 300, 'peak'] as const;
 const replicas = 3;
 const fullDurationMs = 60_000;
-const warmUpRate = 300;
+export const warmUpRate = 300;
 /** Lets the last completions of one load end before the next is counted. */
-const restMs = 500;
+export const restMs = 500;
 
-const measure = async (
+export const measureLoad = async (
   side: QueuesSide,
   endpoint: Endpoint,
   part: string,
@@ -60,7 +60,7 @@ export const steadyLoad: Workload<QueuesSide> = {
     for (const load of chosenOf(loads, choice)) {
       await pause(restMs);
       const part = loadText(load);
-      readings.push(...(await measure(side, endpoint, part, () => traffic.run(load, durationMs))));
+      readings.push(...(await measureLoad(side, endpoint, part, () => traffic.run(load, durationMs))));
     }
     const errors = await stopWorkers();
     return {

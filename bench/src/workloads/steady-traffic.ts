@@ -6,16 +6,18 @@ import { Ledger } from '../ledger.js';
 import { median, quantile, type Reading } from '../readings.js';
 import { inTurn } from '../sides/in-turn.js';
 import type { QueuesSide } from '../sides/side.js';
-import { readTask, TaskGenerator } from '../task.js';
+import { padded, readTask, TaskGenerator } from '../task.js';
 import { queueNames } from './queue-names.js';
 import { rateOf, stallTimeoutMs } from './workload.js';
 
 export const queues = queueNames(20);
-const workersPerQueue = 2;
 const slots = 8;
-const handlerMs = 20;
-/** Twice the slots, so that a worker with a free slot finds a task. */
-const unfinishedAtPeak = 2 * queues.length * workersPerQueue * slots;
+
+interface Shape {
+  readonly workersPerQueue: number;
+  readonly handlerMs: number;
+  readonly payloadBytes?: number;
+}
 
 /** Tasks per second, or as many as the side can take. */
 type Load = number | 'peak';
@@ -38,20 +40,23 @@ const seededRandom = (): (() => number) => {
 
 /** Producers and a handler for all queues. Each task has a thread of its own. */
 export class Traffic {
+  sent = 0;
   private readonly generator = new TaskGenerator();
   private readonly ledger = new Ledger({ isOrdered: true });
   private readonly unfinished = new Map<number, { readonly sentAtMs: number; readonly finish: () => void }>();
   private delaysMs: number[] = [];
-  private sent = 0;
 
-  constructor(private readonly side: QueuesSide) {}
+  constructor(
+    private readonly side: QueuesSide,
+    private readonly shape: Shape = { workersPerQueue: 2, handlerMs: 20 },
+  ) {}
 
   private readonly handle = async (payload: unknown): Promise<void> => {
     const task = readTask(payload);
     const waiting = this.unfinished.get(task.number);
     this.ledger.begin(task);
     if (waiting !== undefined) this.delaysMs.push(performance.now() - waiting.sentAtMs);
-    await pause(handlerMs);
+    await pause(this.shape.handlerMs);
     this.ledger.end(task, 'completed');
     this.unfinished.delete(task.number);
     waiting?.finish();
@@ -59,8 +64,8 @@ export class Traffic {
 
   /** Returns the function that stops the workers, and resolves with their errors. */
   startWorkers(): () => Promise<string[]> {
-    const stops = queues.flatMap((queue) =>
-      Array.from({ length: workersPerQueue }, () => this.side.startWorkers([queue], slots, this.handle)),
+    const stops = Array.from({ length: this.shape.workersPerQueue }, () =>
+      this.side.startWorkers(queues, slots, this.handle),
     );
     return async () => {
       const errors = new Set<string>();
@@ -113,6 +118,8 @@ export class Traffic {
 
   private async keepBusy(durationMs: number): Promise<void> {
     const random = seededRandom();
+    // Twice the slots, so that a worker with a free slot finds a task.
+    const unfinishedAtPeak = 2 * queues.length * this.shape.workersPerQueue * slots;
     const untilMs = performance.now() + durationMs;
     await Promise.all(
       Array.from({ length: unfinishedAtPeak }, async () => {
@@ -122,7 +129,9 @@ export class Traffic {
   }
 
   private async runTask(drawn: number): Promise<void> {
-    const task = this.generator.next(`${queues[0]}-${++this.sent}`);
+    const { payloadBytes } = this.shape;
+    const small = this.generator.next(`${queues[0]}-${++this.sent}`);
+    const task = payloadBytes === undefined ? small : padded(small, payloadBytes);
     const finished = new Promise<void>((finish) => {
       this.unfinished.set(task.number, { sentAtMs: performance.now(), finish });
     });

@@ -4,15 +4,17 @@ import { type PushHandler, type QueuesSide, tasksFetchedAhead, type Usage } from
 
 const logger = new Logger(() => () => {});
 
-/** The settings of graphile-worker's page on performance, with a short poll for jobs whose named queue was locked. */
-const forManyThreads = {
+/** The settings of graphile-worker's page on performance, for which that page also states the latency. */
+const advised = {
   concurrentJobs: 24,
   maxPoolSize: 25,
   localQueue: { size: tasksFetchedAhead },
   completeJobBatchDelay: 0,
   failJobBatchDelay: 0,
-  pollInterval: 10,
 };
+
+/** No notification announces a job whose named queue was locked, so a short poll has to find it. */
+const forManyThreads = { ...advised, pollInterval: 10 };
 
 /** A batch holds at most one job of a named queue, so batches and further workers only slow a single thread down. */
 const forOneThread = { concurrentJobs: 1, pollInterval: 1 };
@@ -34,6 +36,10 @@ export class GraphileWorkerQueues implements QueuesSide {
 
   async prepare(_queues: readonly string[], usage: Usage): Promise<void> {
     this.usage = usage;
+    await this.forgetThreads();
+  }
+
+  async forgetThreads(): Promise<void> {
     // Each fetch reads every named queue, including the empty queues of earlier parts.
     await this.utilities.cleanup({ tasks: ['GC_JOB_QUEUES'] });
   }
@@ -43,12 +49,13 @@ export class GraphileWorkerQueues implements QueuesSide {
   }
 
   startWorkers(queues: readonly string[], _slots: number, handle: PushHandler): () => Promise<void> {
+    const whenBusy = this.usage.threads === 1 ? forOneThread : forManyThreads;
     const runner = run({
       connectionString: this.connectionString,
       taskList: Object.fromEntries(queues.map((queue) => [queue, handle])),
       noHandleSignals: true,
       logger,
-      preset: { worker: this.usage.threads === 1 ? forOneThread : forManyThreads },
+      preset: { worker: this.usage.hasWaitingWorkers ? advised : whenBusy },
     });
     return async () => (await runner).stop();
   }

@@ -1,8 +1,7 @@
-import { randomBytes } from 'node:crypto';
 import { type SizedReading, tasksText } from '../../readings.js';
 import { queue, type SpoolSide } from '../../sides/spool-side.js';
 import { startProcessorTime } from '../../task-costs.js';
-import { type BenchTask, TaskGenerator } from '../../task.js';
+import { type BenchTask, padded, TaskGenerator } from '../../task.js';
 import type { DatabaseGauge } from './database-gauge.js';
 import { idempotencyKey, type KeyedCaller, type KeyKind, noKey, orderedKey } from './keyed-caller.js';
 
@@ -47,12 +46,10 @@ const ages = {
   transaction_marks: 'made_at',
 };
 
-/** The text is random, because a repeated letter would make compression look far better than it is. */
 const tasksOf = (count: number, { payloadBytes, course }: LoggedCase): BenchTask[] =>
-  new TaskGenerator().spread(count, course === 'a wait in its thread' ? 1 : count).map((task) => {
-    const length = payloadBytes - JSON.stringify({ ...task, note: '' }).length;
-    return { ...task, note: randomBytes(length).toString('base64url').slice(0, length) };
-  });
+  new TaskGenerator()
+    .spread(count, course === 'a wait in its thread' ? 1 : count)
+    .map((task) => padded(task, payloadBytes));
 
 /** Measures what MySQL's binary log costs. No calls share a transaction, which is the most expensive case. */
 export class BinaryLogRun {
