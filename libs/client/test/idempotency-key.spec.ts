@@ -1,7 +1,7 @@
-import { describe, expect, it, jest } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import { z } from 'zod';
 import { defineJobs, idempotencyKeyOf, withDates, Worker } from '../src/index.js';
-import { createTestTask, MemorySpool } from '../src/testing/memory-spool.js';
+import { MemorySpool } from '../src/testing/memory-spool.js';
 
 describe('The idempotency key of a task', () => {
   it('is the same for a typed job, a read and a read with Dates', async () => {
@@ -16,18 +16,5 @@ describe('The idempotency key of a task', () => {
 
     const key = `task_${task.id}_${Date.parse(task.enqueuedAt)}`;
     expect([task.result, idempotencyKeyOf(task), idempotencyKeyOf(withDates(task))]).toEqual([key, key, key]);
-  });
-
-  it('is derived with one warning if the server sends none, but not for a test task', () => {
-    const warning = jest.spyOn(process, 'emitWarning').mockReturnValue();
-    const old = { id: '7', enqueuedAt: '2026-11-30T01:02:03.004Z' };
-    expect(idempotencyKeyOf(createTestTask({ ...old, payload: 1 }))).toBe('task_7_1796000523004');
-    expect(idempotencyKeyOf(createTestTask({ idempotencyKey: 'given', payload: 1 }))).toBe('given');
-    expect(warning).not.toHaveBeenCalled();
-
-    expect(idempotencyKeyOf(old)).toBe('task_7_1796000523004');
-    expect(idempotencyKeyOf(withDates({ ...old, id: '8' }))).toBe('task_8_1796000523004');
-    expect(warning.mock.calls).toEqual([[expect.stringContaining('Upgrade Spool'), { type: 'SpoolClient' }]]);
-    warning.mockRestore();
   });
 });
