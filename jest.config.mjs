@@ -31,6 +31,7 @@ const sandboxed = [
   '<rootDir>/apps/api/src/database/commit-watch.spec.ts',
   '<rootDir>/apps/api/src/features/events/events.service.spec.ts',
   '<rootDir>/apps/api/src/http/request-body.spec.ts',
+  '<rootDir>/libs/client/src/idempotency-key.spec.ts',
   '<rootDir>/libs/client/src/worker/settlement.spec.ts',
 ];
 
@@ -45,6 +46,7 @@ const withInnodb = eachServer.filter((kind) => kind !== 'oceanbase');
  * MariaDB, packets of several statements, transactions across queues, bookmarks, LOCK TABLES, and in seekdb a detector of deadlocks.
  */
 const ofInnodb = [
+  'early-claims',
   'locked-tables',
   'server-settings',
   'database-tls',

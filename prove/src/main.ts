@@ -20,6 +20,7 @@ import { writeDocument } from './report.js';
 import { run, type StageRun } from './run.js';
 import { snapshotStage } from './faults/snapshot-stage.js';
 import { reasonUndecided, type Stage, type Verdict, verdictOf } from './stage.js';
+import { quietQueuesStage } from './traffic/quiet-traffic.js';
 import { stepsStage } from './faults/steps-stage.js';
 import { suspectsStage } from './traffic/suspect-traffic.js';
 import { minuteMs } from './time.js';
@@ -33,6 +34,7 @@ const stages: readonly Stage[] = [
   steppedClockStage,
   steadyTraffic,
   shortFaultsStage,
+  quietQueuesStage,
   limitsStage,
   hotThreadsStage,
   stepsStage,

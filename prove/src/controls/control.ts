@@ -44,6 +44,7 @@ export interface Control {
     | 'joins'
     | 'expiry'
     | 'early-tasks'
+    | 'quiet-queues'
     | 'suspects'
     | 'bursts'
     | 'snapshot';

@@ -4,6 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { canStartPair } from '@spool/test-bed/mysql-pair.js';
 import { createConnection } from 'mysql2/promise';
+import { QuietTraffic } from '../traffic/quiet-traffic.js';
 import { RecordingClient } from '../traffic/clients.js';
 import type { Control, Edit, Layer, Trouble } from './control.js';
 import { featureControls } from './feature-controls.js';
@@ -210,6 +211,11 @@ const raceForSuspects = async (installation: Installation, seed: number): Promis
   return traffic.findings;
 };
 
+const runQuietly = (installation: Installation, seed: number): Promise<Finding[]> => {
+  const untilMs = performance.now() + 2 * sliceMs;
+  return new QuietTraffic(installation, new Random(seed)).runWhile(() => performance.now() < untilMs);
+};
+
 const awaitEarlyTasks = (installation: Installation, seed: number): Promise<Finding[]> =>
   underSnapshot(installation, async () => {
     await leaveDeadEntries(installation, [earlyQueue]);
@@ -294,6 +300,7 @@ const runModified = async (
         return (await purgeWhile(installation, (calls) => calls < purgeCalls)).findings;
       if (workload === 'snapshot') return await runUnderSnapshot(installation, seed);
       if (workload === 'early-tasks') return await awaitEarlyTasks(installation, seed);
+      if (workload === 'quiet-queues') return await runQuietly(installation, seed);
       if (workload === 'suspects') return await raceForSuspects(installation, seed);
       if (workload === 'bursts') return await runOn(installation, trouble, seed, onlyBursts);
       if (workload === 'limits') return await press(new LimitedTraffic(installation, new Random(seed)));

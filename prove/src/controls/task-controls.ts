@@ -353,6 +353,24 @@ export const taskControls: readonly Control[] = [
     needsMinutes: true,
   },
   {
+    name: 'an early claim ignores a more urgent task',
+    layers: wrongApi('core/claim/early-claim.js', 'if (found === undefined)', 'if (true)'),
+    reason: /^R20: a worker got .* in place of urgent/,
+    trouble: 'none',
+    workload: 'quiet-queues',
+  },
+  {
+    name: 'an early claim ignores a pause',
+    layers: wrongApi(
+      'core/claim/claim.js',
+      'if (queue.isPaused) return',
+      'if (queue.isPaused && !claim.queueNow) return',
+    ),
+    reason: /^R14: a worker got .* in place of nothing/,
+    trouble: 'none',
+    workload: 'quiet-queues',
+  },
+  {
     name: 'a result is lost',
     layers: wrongApi(
       'core/change/write-endings.js',

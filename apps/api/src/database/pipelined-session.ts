@@ -17,9 +17,8 @@ interface Change {
  * INSERT generates, in case the response with those ids is lost.
  */
 interface IdMarker {
-  readonly isWritten: boolean;
   write(sql: Sql): void;
-  insertWithIds(sql: Sql, statement: string, rows: readonly unknown[]): () => Promise<string[]>;
+  insertWithIds(sql: Sql, insert: Parameters<Sql['change']>, count: number): () => Promise<string[]>;
 }
 
 /**
@@ -30,6 +29,8 @@ export interface Sql {
   readonly serverKind: ServerKind;
   /** Whether several statements can share a packet. False on OceanBase and in a Galera cluster. */
   readonly isPipelined: boolean;
+  /** How many round trips the session has begun. */
+  readonly sentPackets: number;
   /** Runs a statement that returns rows. */
   rows<Row>(statement: string, parameters?: readonly unknown[]): Promise<Row[]>;
   /** Runs a statement that changes rows. */
@@ -52,10 +53,7 @@ export interface Sql {
   noteUserChange(): void;
   /** Logs a warning after the transaction commits. Nothing is logged if it is rolled back. */
   warnOnCommit(warning: Warning): void;
-  /**
-   * The transaction's commit marker. Null if there is no transaction, if the marker has already been written, or if
-   * `isPipelined` is false.
-   */
+  /** The transaction's commit marker. Null if there is no transaction, or if `isPipelined` is false. */
   readonly marker: IdMarker | null;
   /** TypeORM's manager for this session. It uses the same statement queue and transaction as the methods above. */
   readonly manager: EntityManager;
@@ -131,8 +129,11 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
   }
 
   get marker(): IdMarker | null {
-    const { marker } = this.options;
-    return this.link.isPipelined && marker?.isWritten === false ? marker : null;
+    return this.link.isPipelined ? (this.options.marker ?? null) : null;
+  }
+
+  get sentPackets(): number {
+    return this.statements.sentPackets;
   }
 
   /** The number of packets that have been answered; null while a packet waits for its response. */

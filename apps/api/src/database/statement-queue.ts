@@ -41,10 +41,10 @@ const sizeOf = ({ statement, parameters }: QueuedStatement): number => statement
  * outside it.
  */
 export class StatementQueue {
+  sentPackets = 0;
   private queue: QueuedStatement[] = [];
   private isSendScheduled = false;
   private isSending = false;
-  private packets = 0;
   private sent = Promise.resolve();
   private failure: { readonly error: unknown } | null = null;
 
@@ -76,7 +76,7 @@ export class StatementQueue {
 
   /** The number of packets that have been answered; null while a packet waits for its response. */
   get answeredPackets(): number | null {
-    return this.isSending ? null : this.packets;
+    return this.isSending ? null : this.sentPackets;
   }
 
   /** Whether every statement has been sent, even if the last packet failed. */
@@ -130,8 +130,8 @@ export class StatementQueue {
   private async sendPacket(packet: readonly QueuedStatement[]): Promise<void> {
     try {
       if (this.failure !== null) throw this.failure.error;
+      this.sentPackets += 1;
       const responses = await this.responsesTo(packet);
-      this.packets += 1;
       for (const [index, { caller }] of packet.entries()) caller?.resolve(responses[index]);
     } catch (error) {
       this.abort(error);

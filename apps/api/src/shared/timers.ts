@@ -9,6 +9,8 @@ export const times = {
   separatedMs: 5_000,
   /** After a claim has found few tasks, the next claims are expected to be small for this long. */
   fewTasksMs: 1_000,
+  /** After an early claim has found a stored ready task, its queue tries no early claim for at most this long. */
+  readyTasksMs: 1_000,
   /** A transaction is aborted after it has sent nothing for between 1 and 1.5 times this long. */
   maxIdleMs: 2_000,
   /**

@@ -13,6 +13,7 @@ import {
 } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy, indexBy } from '../../shared/collections.js';
+import type { ReadyTask } from '../../store/claim/ready-index.js';
 import { type QueueRecord, threadScopeOf } from '../../store/queues/queues.js';
 import { readClock } from '../../store/sql/clock.js';
 import { attributesOfRequest } from '../../store/tasks/task-attributes.js';
@@ -130,20 +131,45 @@ export const placeTasks = async <Given extends Arrival>(
 
 /**
  * The second step of an insert, which writes the rows. Unless `needsIds` is set, the new ids are only available after
- * the commit, which saves a round trip.
+ * the commit, which saves a round trip. `claimedIds` names those of {@link eligibleOf} that an early claim has taken.
  */
 export const insertPlaced = async (
   transaction: TaskTransaction,
   placement: Placement<Arrival & { readonly payload: string }>,
-  { needsIds }: { readonly needsIds: boolean },
+  {
+    needsIds,
+    claimedIds,
+  }: { readonly needsIds: boolean; readonly claimedIds?: ReadonlySet<string> | undefined },
 ): Promise<InsertedIds> => {
   const { sql } = transaction;
-  const rows = placement.tasks.map(({ arrival, row }) => ({ payload: arrival.payload, ...row }));
+  const rows = placement.tasks.map(({ arrival: { payload }, row }, place) =>
+    claimedIds?.has(String(place)) === true
+      ? { payload, ...row, attempt: 1, eligibleAtMs: null }
+      : { payload, ...row },
+  );
   for (const { payload } of rows) transaction.noteStored(payload);
   const ids = needsIds ? knownIds(await insertTaskRows(sql, rows)) : await insertTaskRowsAtEnd(sql, rows);
   await joinThreads(transaction, placement, ids);
   return ids;
 };
+
+/** The new tasks that need not wait for their threads. A task has no id yet, so its place in the insert stands in. */
+export const eligibleOf = ({ tasks }: Placement<Arrival & { readonly payload: string }>): ReadyTask[] =>
+  tasks.flatMap(({ arrival: { payload }, row }, place) =>
+    row.eligibleAtMs === null
+      ? []
+      : {
+          id: String(place),
+          rank: rankOf(row.attributes.priority, row.eligibleAtMs),
+          readyPriority: row.attributes.priority,
+          payload,
+          isAwaited: false,
+          isPossiblyRun: false,
+          lapses: 0,
+          ...row,
+          ...row.attributes,
+        },
+  );
 
 /** Updates the counters and the thread rows after new tasks have been inserted. */
 export const joinThreads = async (

@@ -1,7 +1,9 @@
 import { decideEligibleAtMs, eligibleAtMsAfter, isExpiredAt, rankOf } from '@spool/thread-engine';
+import { markClaimed } from '../../store/claim/ready-index.js';
 import { checkAtExpiry } from '../../store/tasks/expiry-checks.js';
 import { type QueueRecord, readQueues } from '../../store/queues/queues.js';
 import { type TaskUpdate, updateTasks } from '../../store/tasks/tasks.js';
+import { isWhole } from '../../store/threads/earliest-members.js';
 import {
   type LineStart,
   promoteMembers,
@@ -29,8 +31,10 @@ export const writeThreads = async (work: Work): Promise<Promotions> => {
     ...demoted.map(({ id, scheduledAtMs, attempt }) => ({ id, scheduledAtMs, attempt, eligibleAtMs: null })),
   ]);
   const lines: Lines = transaction.cache.bookmarks.isPurgeBehind ? linesAfter(work, promotions) : new Map();
-  writePromotions(work, promotions, lines);
-  writeOtherThreads(work, promotions, lines);
+  countPromotions(work, promotions);
+  const unclaimed = await claimPromoted(work, promotions);
+  writePromotions(work, unclaimed, lines);
+  writeOtherThreads(work, unclaimed, lines);
   checkExpired(work, promotions);
   writePins(transaction.sql, threadPlans, locked.threads);
   await inheritPriorities(transaction, [
@@ -116,18 +120,38 @@ const linesAfter = ({ batches, threadPlans }: Work, promotions: Promotions): Lin
     }),
   );
 
+const countPromotions = ({ transaction: { counters, ready } }: Work, promotions: Promotions): void => {
+  for (const { member, eligibleAtMs } of promotions.values()) {
+    counters.add(member.queueId, 'waiting', -1);
+    ready.add(member.queueId, undefined, rankOf(member.priority, eligibleAtMs));
+  }
+};
+
+/** Offers the promoted members to the transaction's early claim. Returns the promotions that the claim has left. */
+const claimPromoted = async (
+  { transaction: { sql, earlyClaim }, locked: { queues, nowMs } }: Work,
+  promotions: Promotions,
+): Promise<Promotions> => {
+  if (earlyClaim === undefined) return promotions;
+  const tasks = [...promotions.values()].flatMap(({ member, eligibleAtMs }) =>
+    isWhole(member) ? { ...member, eligibleAtMs, rank: rankOf(member.readyPriority, eligibleAtMs) } : [],
+  );
+  if (tasks.length < promotions.size) return promotions;
+  const claimedIds = await earlyClaim.choose({ tasks, queues: [...queues.values()], nowMs });
+  markClaimed(sql, [...claimedIds]);
+  return new Map([...promotions].filter(([, { member }]) => !claimedIds.has(member.id)));
+};
+
 const writePromotions = ({ transaction, threadPlans }: Work, promotions: Promotions, lines: Lines): void => {
   const rows = [...promotions.values()].map(({ threadKey, member, eligibleAtMs }) => {
     const size = threadPlans.plans.get(threadKey)?.size ?? 0;
     const line = lines.get(threadKey);
-    transaction.counters.add(member.queueId, 'waiting', -1);
-    transaction.ready.add(member.queueId, undefined, rankOf(member.priority, eligibleAtMs));
     return { memberId: member.id, eligibleAtMs, size, line };
   });
   promoteMembers(transaction.sql, rows);
 };
 
-/** Updates the threads that still have members, but in which no waiting member was promoted. */
+/** Updates the threads that still have members, except those that `writePromotions` has updated. */
 const writeOtherThreads = (
   { transaction, locked, threadPlans }: Work,
   promotions: Promotions,

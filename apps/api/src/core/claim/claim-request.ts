@@ -63,3 +63,5 @@ export const mayReserve = ({ configuration }: QueueRecord, { lookahead = 0 }: Cl
  * - `blocked`: a limit, the breaker or a pause may be holding tasks back.
  */
 export type Availability = 'ready' | 'empty' | 'blocked';
+
+export const askedOf = ({ requests }: ClaimGroup): number => requests.reduce((sum, { max }) => sum + max, 0);

@@ -4,26 +4,30 @@
  * the callers that want the same task types from one queue. Numbers such as R1 name the rules in
  * docs/reference/guarantees.md.
  *
+ * If a queue has no ready task except those that the transaction itself makes ready, there is nothing to lock.
+ * `early-claim.ts` then runs only steps 3 and 4, with `chooseUnwritten` and `leaseChosen`.
+ *
  * A store function that is called without `await` only queues its statement. Statements still run in order.
  *
  * A claim locks no thread. Only a thread's head is in the ready index, and a head leaves the index when it is claimed,
  * so the index never has two tasks of one thread. Even if it did, the database would refuse the second lease, because a
  * lease's primary key is its thread (R1).
  */
-import { isExpiredAt, type SuspectRoom } from '@spool/thread-engine';
+import { comparePositions, isExpiredAt, type SuspectRoom } from '@spool/thread-engine';
 import { idsOf } from '../../shared/collections.js';
-import { isLimited, type QueueRecord } from '../../store/queues/queues.js';
+import { isLimited, type QueueNow, type QueueRecord } from '../../store/queues/queues.js';
 import { markClaimed, type ReadyTask } from '../../store/claim/ready-index.js';
 import { ReadyReader } from '../../store/claim/ready-reader.js';
+import type { InsertedIds } from '../../store/tasks/task-inserts.js';
 import { QueueSeparated } from '../transaction/batch-errors.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { digestOf } from '../transaction/type-scans.js';
 import { conflictOverLimits, findClaimedQueues, hasSameLimits } from './claimed-queues.js';
-import type { Availability, ClaimGroup } from './claim-request.js';
+import { askedOf, type Availability, type ClaimGroup } from './claim-request.js';
 import { lockInAllLanes } from './key-lanes.js';
 import { type Chosen, type ClaimShares, insertLeasesOf } from './lease-tasks.js';
 import { lockRooms } from './lock-rooms.js';
-import type { LockedReady, Selection } from './main-lane.js';
+import { fittingResponse, type LockedReady, type Selection } from './main-lane.js';
 import { roomWithPauses } from './paused-keys.js';
 import { lockProbe } from './probes.js';
 import { reserveMembers } from './reserve.js';
@@ -45,7 +49,7 @@ export type Remainder = Availability | 'suspects' | 'yielded' | 'locked';
 export interface Claim {
   /** Null if there is no such queue. */
   readonly queue: QueueRecord | null;
-  readonly shares: () => Promise<ClaimShares>;
+  readonly shares: () => ClaimShares;
   readonly remainder: Remainder;
   /** The time until a rate, an open breaker or the end of a yield allows the next task (L6). */
   readonly retryInMs?: number | undefined;
@@ -56,9 +60,11 @@ export interface Claim {
 interface GroupClaim extends Selection {
   readonly group: ClaimGroup;
   readonly suspects: Suspects;
+  /** The queue and the time, if the transaction has already read them after its last lock. */
+  readonly queueNow?: QueueNow;
 }
 
-type Decision = Omit<Claim, 'shares'> & { readonly chosen?: Chosen };
+export type Decision = Omit<Claim, 'shares'> & { readonly chosen?: Chosen };
 
 /**
  * Leases the first ready tasks of each group's queue to the group's requests (R2, R20). Returns one result per group.
@@ -95,9 +101,8 @@ export const claimTasks = async (
       decisions.set(group, { queue, remainder: 'locked' });
       return [];
     }
-    const wanted = group.requests.reduce((sum, { max }) => sum + max, 0);
     const suspects = new Suspects(queue.id, group.requests, suspectHolders);
-    return [{ transaction, reader, group, queue, room, wanted, types, suspects, isShared }];
+    return [{ transaction, reader, group, queue, room, wanted: askedOf(group), types, suspects, isShared }];
   });
 
   for (const round of roundsOf(claims)) {
@@ -115,18 +120,48 @@ export const claimTasks = async (
 
   // 4. Store the rate tokens and probes that were used, and insert all leases. The commit releases every lock.
   storeRooms(sql, rooms);
-  const sharesOf = await insertLeasesOf(
+  return await leaseChosen(
     transaction,
-    [...decisions.values()].flatMap(({ chosen }) => chosen ?? []),
+    new Map(
+      groups.map((group) => [
+        group,
+        decisions.get(group) ?? { queue: queues.get(group.queueName) ?? null, remainder: 'blocked' },
+      ]),
+    ),
   );
-  return groups.map((group) => {
-    const skipped: Decision = { queue: queues.get(group.queueName) ?? null, remainder: 'blocked' };
-    const { chosen, ...decision } = decisions.get(group) ?? skipped;
-    return {
-      shares: async () => (chosen ? await sharesOf(chosen) : group.requests.map(() => [])),
-      ...decision,
-    };
-  });
+};
+
+/** Chooses a group's tasks in a queue without limits. `tasks` are all its ready tasks, and include no suspect. */
+export const chooseUnwritten = (
+  transaction: TaskTransaction,
+  group: ClaimGroup,
+  queueNow: QueueNow,
+  tasks: readonly ReadyTask[],
+): Promise<Decision> => {
+  const { queue } = queueNow;
+  const [wanted, types] = [askedOf(group), group.requests[0]?.types];
+  const ofTypes = tasks.filter(({ type }) => types?.has(type) ?? true).sort(comparePositions);
+  const first = fittingResponse(ofTypes.slice(0, wanted));
+  const [reader, room] = [new ReadyReader(transaction.sql), unlimitedRoom(queue)];
+  const suspects = new Suspects(queue.id, group.requests, new Map());
+  return choose(
+    { transaction, reader, group, queue, queueNow, room, wanted, types, suspects, isShared: false },
+    { tasks: first, end: first.length < ofTypes.length ? 'ready' : 'empty' },
+  );
+};
+
+/** Inserts the leases of the chosen tasks, and returns one result per group. */
+export const leaseChosen = async (
+  transaction: TaskTransaction,
+  decisions: ReadonlyMap<ClaimGroup, Decision>,
+  inserted?: InsertedIds,
+): Promise<Claim[]> => {
+  const all = [...decisions.values()].flatMap(({ chosen }) => chosen ?? []);
+  const sharesOf = await insertLeasesOf(transaction, all, inserted);
+  return Array.from(decisions, ([{ requests }, { chosen, ...decision }]) => ({
+    shares: () => (chosen ? sharesOf(chosen) : requests.map(() => [])),
+    ...decision,
+  }));
 };
 
 /**
@@ -202,7 +237,7 @@ const choose = async (claim: GroupClaim, first: LockedReady): Promise<Decision> 
 
   // Read the queue and the clock again after locking. This way a pause applies as soon as it is acknowledged (R14), a
   // new limit is not missed (L6), and no lease starts before the previous lease ended or after the task expired (E1).
-  const { queue, nowMs } = await reader.queueAfterLocks(claim.queue.id);
+  const { queue, nowMs } = claim.queueNow ?? (await reader.queueAfterLocks(claim.queue.id));
   if (!hasSameLimits(claim.queue, queue)) throw await conflictOverLimits(transaction, claim.queue);
   transaction.cache.noteQueue(queue);
   if (queue.isPaused) return { queue, remainder: 'blocked' };
@@ -217,8 +252,6 @@ const choose = async (claim: GroupClaim, first: LockedReady): Promise<Decision> 
   // Deduct these tasks from the room now. Their leases are not inserted yet, so the queue's next group would otherwise
   // see their slots as free.
   takeRoom(claim, tasks, nowMs, locked);
-  // These tasks are now taken, so the commit need not wake waiting callers for them.
-  transaction.ready.remove(queue.id, tasks);
   // With lookahead, a lease also reserves the next tasks of its thread (A2).
   const reservations = await reserveMembers(
     transaction,

@@ -16,15 +16,8 @@
 import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import { groupBy, idsOf } from '../../shared/collections.js';
 import { findEndedWaits, findParked, type Lane, type ParkedEntry } from '../../store/claim/lanes.js';
-import type { ReadyTask } from '../../store/claim/ready-index.js';
-import {
-  filterOf,
-  fittingResponse,
-  type LockedReady,
-  lockInMainLane,
-  maxSharedPayloadBytes,
-  type Selection,
-} from './main-lane.js';
+import { maxSharedPayloadBytes, type ReadyTask } from '../../store/claim/ready-index.js';
+import { filterOf, fittingResponse, type LockedReady, lockInMainLane, type Selection } from './main-lane.js';
 import { findFirstLanes, findParkedOfTypes, lanesPerPage, openLanes, type RankedRead } from './open-lanes.js';
 import { lockUnrefused, requireOwnTransaction } from './parking.js';
 import { admit } from './rooms.js';

@@ -1,6 +1,6 @@
 /** Gives each task that a claim has chosen a lease. */
 import { leaseExpiryMs, reservationMs } from '@spool/thread-engine';
-import { idsOf } from '../../shared/collections.js';
+import { idsOf, indexBy } from '../../shared/collections.js';
 import { waitStartMsOf } from '../../shared/wait-start.js';
 import { recordAuditOfTasks } from '../../store/access/audit-log.js';
 import { insertLeases, type Lease, leaseKeyOf, type NewLease } from '../../store/leases/leases.js';
@@ -8,6 +8,7 @@ import type { QueueNow, QueueRecord } from '../../store/queues/queues.js';
 import type { ReadyTask } from '../../store/claim/ready-index.js';
 import type { ReservedMember } from '../../store/claim/reservations.js';
 import type { TaskAttributes } from '../../store/tasks/task-attributes.js';
+import type { InsertedIds } from '../../store/tasks/task-inserts.js';
 import type { TaskStep } from '../../telemetry/tracing.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { ClaimRequest } from './claim-request.js';
@@ -60,52 +61,81 @@ export interface Chosen {
 
 /**
  * Inserts the leases of all queues with one statement. Returns a function that takes one entry of `all`, and returns
- * that entry's tasks with their lease tokens.
+ * that entry's tasks with their lease tokens. Call that function after the commit.
+ *
+ * Tasks that were chosen before their insert have their places in that insert as ids. `inserted` has their real ids.
  */
 export const insertLeasesOf = async (
   transaction: TaskTransaction,
   all: readonly Chosen[],
-): Promise<(chosen: Chosen) => Promise<ClaimShares>> => {
+  inserted?: InsertedIds,
+): Promise<(chosen: Chosen) => ClaimShares> => {
   const { sql, startedAtMs } = transaction;
   const leases = all.flatMap(({ requests, shares, queueNow, reservations }) =>
     requests.flatMap((request, index) => leasesOf(request, shares[index] ?? [], queueNow, reservations)),
   );
-  const inserted = await insertLeases(sql, leases);
-  for (const chosen of all) recordClaims(transaction, chosen);
+  if (leases.length === 0) return () => [];
+  const readTokens = await insertLeases(sql, leases, inserted);
+  for (const chosen of all) await recordClaims(transaction, chosen, inserted);
+
+  const claimed = new Map<Chosen, ClaimShares>();
+  const readClaimed = async (): Promise<void> => {
+    const [tokens, newIds] = [await readTokens(), await inserted?.all()];
+    const byTask = indexBy(leases, ({ taskId }) => taskId);
+    for (const chosen of all) {
+      const origin = { queue: chosen.queueNow.queue, startedAtMs };
+      const withLease = (task: ReadyTask): ClaimedTask => {
+        const [lease, token] = [byTask.get(task.id), tokens.get(task.id)];
+        if (lease === undefined || token === undefined)
+          throw new Error(`Task ${task.id} was claimed without a lease.`);
+        const stored = withId(task, newIds);
+        noteClaimed(transaction, chosen, stored);
+        return claimedOf(stored, { token, ...lease }, chosen.reservations, origin);
+      };
+      claimed.set(
+        chosen,
+        chosen.shares.map((share) => share.map(withLease)),
+      );
+    }
+  };
+  transaction.afterCommit.push(readClaimed);
   // A hanging commit can still succeed after the callers have been sent an error. In that case, undo the claim so that
   // the tasks lose no attempt (R11).
-  if (leases.length > 0)
-    transaction.afterLateCommit.push(async (transactions) => {
-      const given = [...(await inserted.byTask())].map(([id, { token }]) => ({ id, leaseToken: token }));
-      await undoClaim(transactions, given);
-    });
-  let reading: Promise<Map<string, Lease>> | undefined;
-  return async ({ shares, reservations, queueNow: { queue } }) => {
-    const byTask = await (reading ??= inserted.byTask());
-    const origin = { queue, startedAtMs };
-    return shares.map((share) =>
-      share.map((task) => claimedOf(task, byTask.get(task.id), reservations, origin)),
-    );
-  };
+  transaction.afterLateCommit.push(async (transactions) => {
+    await readClaimed();
+    await undoClaim(transactions, [...claimed.values()].flat(2));
+  });
+  return (chosen) => claimed.get(chosen) ?? [];
 };
 
-const recordClaims = (
-  { sql, cache, counters, stats, steps }: TaskTransaction,
-  { queueNow: { queue, nowMs }, requests, shares, reservations }: Chosen,
-): void => {
+const withId = (task: ReadyTask, newIds: readonly string[] | undefined): ReadyTask =>
+  newIds === undefined ? task : { ...task, id: newIds[Number(task.id)] ?? '' };
+
+const recordClaims = async (
+  { sql, ready, counters, stats }: TaskTransaction,
+  { queueNow: { queue, nowMs }, requests, shares }: Chosen,
+  inserted: InsertedIds | undefined,
+): Promise<void> => {
   const tasks = shares.flat();
-  cache.noteLocations(tasks);
-  for (const members of reservations.members.values()) cache.noteLocations(members);
+  // These tasks are now taken, so the commit need not wake waiting callers for them.
+  ready.remove(queue.id, tasks);
+  counters.add(queue.id, 'inProgress', tasks.length);
+  for (const task of tasks) stats.addDuration(queue.id, 'wait', nowMs - waitStartMsOf(task));
   for (const [index, { audit, workerId }] of requests.entries()) {
     if (audit === undefined) continue;
-    const ids = idsOf(shares[index] ?? []);
+    const newIds = await inserted?.all();
+    const ids = (shares[index] ?? []).map((task) => withId(task, newIds).id);
     recordAuditOfTasks(sql, audit, { ids, queues: [queue.name], after: { workerId } });
   }
-  counters.add(queue.id, 'inProgress', tasks.length);
-  for (const task of tasks) {
-    stats.addDuration(queue.id, 'wait', nowMs - waitStartMsOf(task));
-    if (task.traceparent !== null) steps.push(waitStepOf(queue, task, task.traceparent, nowMs));
-  }
+};
+
+const noteClaimed = (
+  { cache, steps }: TaskTransaction,
+  { queueNow: { queue, nowMs }, reservations }: Chosen,
+  task: ReadyTask,
+): void => {
+  cache.noteLocations([task, ...(reservations.members.get(task.threadKey) ?? [])]);
+  if (task.traceparent !== null) steps.push(waitStepOf(queue, task, task.traceparent, nowMs));
 };
 
 /** The database rounds its time down, so a lease can appear to start this much earlier than its transaction. */
@@ -113,35 +143,30 @@ const clockPrecisionMs = 1;
 
 const claimedOf = (
   task: ReservedMember,
-  lease: Lease | undefined,
+  lease: Lease,
   { members, confirmedAtMs }: Reservations,
   origin: { readonly queue: QueueRecord; readonly startedAtMs: number },
-): ClaimedTask => {
-  if (lease === undefined) throw new Error(`Task ${task.id} was claimed without a lease.`);
-  return {
-    id: task.id,
-    threadId: task.threadId,
-    type: task.type,
-    payload: task.payload,
-    attempt: task.attempt + 1,
-    maxAttempts: task.maxAttempts,
-    isPossiblyRun: task.isPossiblyRun,
-    scheduledAtMs: task.scheduledAtMs,
-    enqueuedAtMs: task.enqueuedAtMs,
-    attributes: task,
-    leaseToken: lease.token,
-    leaseExpiresAtMs: lease.expiresAtMs,
-    reservation: members
-      .get(task.threadKey)
-      ?.map((member) => claimedOf(member, lease, noReservations, origin)),
-    confirmedAtMs,
-    leaseEndsAtMs: origin.startedAtMs + lease.expiresAtMs - lease.startedAtMs - clockPrecisionMs,
-    queueVersion: origin.queue.version,
-    queueId: origin.queue.id,
-    timeoutMs: lease.timeoutMs ?? origin.queue.configuration.keepaliveTimeoutMs,
-    maxRunMs: origin.queue.configuration.maxRunMs,
-  };
-};
+): ClaimedTask => ({
+  id: task.id,
+  threadId: task.threadId,
+  type: task.type,
+  payload: task.payload,
+  attempt: task.attempt + 1,
+  maxAttempts: task.maxAttempts,
+  isPossiblyRun: task.isPossiblyRun,
+  scheduledAtMs: task.scheduledAtMs,
+  enqueuedAtMs: task.enqueuedAtMs,
+  attributes: task,
+  leaseToken: lease.token,
+  leaseExpiresAtMs: lease.expiresAtMs,
+  reservation: members.get(task.threadKey)?.map((member) => claimedOf(member, lease, noReservations, origin)),
+  confirmedAtMs,
+  leaseEndsAtMs: origin.startedAtMs + lease.expiresAtMs - lease.startedAtMs - clockPrecisionMs,
+  queueVersion: origin.queue.version,
+  queueId: origin.queue.id,
+  timeoutMs: lease.timeoutMs ?? origin.queue.configuration.keepaliveTimeoutMs,
+  maxRunMs: origin.queue.configuration.maxRunMs,
+});
 
 const leasesOf = (
   { keepaliveTimeoutMs, leaseMsOf, workerId, dequeueDigest }: ClaimRequest,

@@ -8,6 +8,7 @@ import { countWithin, idsOf } from '../../shared/collections.js';
 import {
   envelopeBytes,
   firstPosition,
+  maxSharedPayloadBytes,
   type ReadyEntry,
   type ReadyTask,
 } from '../../store/claim/ready-index.js';
@@ -23,9 +24,6 @@ import {
 } from '../transaction/type-scans.js';
 import type { Availability } from './claim-request.js';
 import type { QueueRoom } from './rooms.js';
-
-/** The largest payload that a claim takes in a shared transaction. This bounds how much that transaction reads. */
-export const maxSharedPayloadBytes = 32 * 1_024;
 
 /** Describes which ready tasks a claim wants to lock in one queue. */
 export interface Selection extends QueueRoom {

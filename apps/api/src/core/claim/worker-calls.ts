@@ -2,7 +2,9 @@ import { Injectable } from '@nestjs/common';
 import { groupBy } from '../../shared/collections.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { times } from '../../shared/timers.js';
+import { maxSharedPayloadBytes } from '../../store/claim/ready-index.js';
 import { WorkersSeen } from '../../store/leases/workers.js';
+import { followUpsOf } from '../change/follow-up-targets.js';
 import {
   applyReports,
   bytesOfItems,
@@ -22,11 +24,11 @@ import {
   type Sharing,
 } from '../transaction/queue-batcher.js';
 import { type TaskTransaction, TaskTransactions } from '../transaction/task-transactions.js';
-import { type ClaimGroup, type ClaimRequest, mayReserve } from './claim-request.js';
+import { askedOf, type ClaimGroup, type ClaimRequest, mayReserve } from './claim-request.js';
 import { type Claim, claimTasks } from './claim.js';
 import { findClaimedQueues } from './claimed-queues.js';
+import { EarlyClaim } from './early-claim.js';
 import type { ClaimShares } from './lease-tasks.js';
-import { maxSharedPayloadBytes } from './main-lane.js';
 import { RefusedLeases } from './refused-leases.js';
 
 /** A committed claim, with the tasks of each request. */
@@ -51,8 +53,6 @@ interface CallGroup extends ClaimGroup {
 /** Calls with the same key claim as one group. A space is a safe separator, because queue names have no spaces. */
 const keyOf = ({ queueName, requests: [first] }: ClaimGroup): string =>
   first?.types === undefined ? queueName : `${queueName} ${first.types.key}`;
-
-const askedOf = ({ requests }: ClaimGroup): number => requests.reduce((sum, { max }) => sum + max, 0);
 
 const reportedOf = ({ items, running }: Reports): number => sizeOfItems(items) + running.length;
 
@@ -115,11 +115,12 @@ export class WorkerCalls {
   }
 
   /** Reads a group's claimed tasks after the commit, and records its workers as seen. */
-  async resultOf(group: ClaimGroup, claim: Claim | undefined): Promise<ClaimResult> {
+  resultOf(group: ClaimGroup, claim: Claim | undefined): ClaimResult {
     const { shares: readShares, ...found } = required(claim);
-    const shares = await readShares();
+    const shares = readShares();
     if (found.queue !== null) {
       this.workers.note(found.queue.id, group.requests);
+      if (found.remainder === 'empty') this.transactions.cache.withReadyTasks.delete(found.queue.name);
       const tasks = shares.flat();
       if (tasks.length <= fewTasks && tasks.length < askedOf(group))
         this.nearlyEmpty.add(keyOf(group), times.fewTasksMs);
@@ -180,11 +181,11 @@ export class WorkerCalls {
       ...watch,
     } as const;
     const { results, claims } = await this.transactions.run(purpose, (transaction) =>
-      settleAndClaim(transaction, calls, groups),
+      settleAndClaim(transaction, calls, groups, watch),
     );
     const claimed = new Map<WorkerCall, ClaimResult>();
     for (const [index, group] of groups.entries()) {
-      const result = await this.resultOf(group, claims[index]);
+      const result = this.resultOf(group, claims[index]);
       const divided = divideByCall(
         group.calls.map(({ requests }) => requests),
         result.shares,
@@ -212,6 +213,7 @@ const settleAndClaim = async (
   transaction: TaskTransaction,
   calls: readonly WorkerCall[],
   groups: readonly CallGroup[],
+  { isWatched }: LockWatch,
 ): Promise<{ readonly results: ReportResults; readonly claims: Claim[] }> => {
   const reports = {
     items: calls.flatMap(({ items }) => items),
@@ -219,16 +221,27 @@ const settleAndClaim = async (
   };
   const hasReports = reports.items.length + reports.running.length > 0;
   const claiming = hasReports ? groups.filter(({ requests }) => requests.length > 0) : [];
-  for (const queue of (await findClaimedQueues(transaction, claiming)).values())
+  const queues = [...(await findClaimedQueues(transaction, claiming)).values()];
+  for (const queue of queues)
     if (!transaction.limitWaits.mayBeFrozen(queue.id)) transaction.claimedQueues.push(queue);
+  // Only small transactions are watched, which bounds the payloads that an early claim reads.
+  const early =
+    isWatched && calls.every(onlyCompletes) ? EarlyClaim.of(transaction, queues, groups) : undefined;
+  transaction.earlyClaim = early;
   const results = hasReports ? await applyReports(transaction, reports) : { settled: [], running: [] };
   const isShared = groups.length > 1 || calls.some(({ queueName }) => queueName !== groups[0]?.queueName);
-  const claims = await claimTasks(transaction, groups, { isShared });
+  const claims = (await early?.lease()) ?? (await claimTasks(transaction, groups, { isShared }));
   const missing = groups.filter((_group, index) => claims[index]?.queue === null);
   const refused = missing.flatMap((group) => group.calls.filter(({ kind }) => kind === 'exchange'));
   CallsRefused.throwIfAny(refused.map((call) => [call, queueNotFound(call.queueName)]));
   return { results, claims };
 };
+
+/** Whether a call makes no task ready except the next tasks of its threads, and takes all its locks at once. */
+const onlyCompletes = ({ items, running }: Reports): boolean =>
+  items.length > 0 &&
+  running.length === 0 &&
+  items.every((item) => item.kind === 'complete' && followUpsOf(item).length === 0);
 
 const groupOf = (calls: readonly WorkerCall[]): CallGroup => ({
   queueName: required(calls[0]).queueName,

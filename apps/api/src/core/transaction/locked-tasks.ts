@@ -2,7 +2,9 @@ import { TransactionConflict } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
 import {
+  type EarliestSearch,
   lockEarliestOthers,
+  lockWholeEarliestOthers,
   type MemberExclusion,
   searchFromLineStarts,
 } from '../../store/threads/earliest-members.js';
@@ -165,14 +167,16 @@ export const lockLocated = async (
   transaction: TaskTransaction,
   { locations, forwardTargets }: LocatedTasks,
 ): Promise<LockedTasks> => {
-  const { sql, cache } = transaction;
+  const { sql, cache, earlyClaim } = transaction;
+  const lockOthers = earlyClaim === undefined ? lockEarliestOthers : lockWholeEarliestOthers;
   const queueIds = locations.map(({ queueId }) => queueId);
   const exclusions = exclusionsOf(locations);
   const [{ threads, tasks, earliestOthers, leases }, { queues, nowMs }] = await Promise.all([
     cache.bookmarks.isPurgeBehind && forwardTargets !== null
       ? lockRowsThenOthers(sql, locations, exclusions)
-      : lockRows(sql, locations, exclusions, forwardTargets !== null),
+      : lockRows(sql, locations, exclusions, forwardTargets === null ? undefined : lockOthers),
     readQueuesNow(sql, queueIds),
+    earlyClaim?.read(),
   ]);
   cache.noteQueues(queues.values());
   if (forwardTargets !== null) checkForwardTargets(queues.values(), forwardTargets);
@@ -192,7 +196,7 @@ const lockRows = async (
   sql: Sql,
   locations: readonly TaskLocation[],
   exclusions: readonly MemberExclusion[],
-  needsOthers: boolean,
+  lockOthers?: EarliestSearch,
 ): Promise<Pick<LockedTasks, 'threads' | 'leases' | 'earliestOthers'> & { tasks: Map<string, LiveTask> }> => {
   const [threads, tasks, earliestOthers, leases] = await Promise.all([
     lockThreads(
@@ -200,7 +204,7 @@ const lockRows = async (
       exclusions.map(({ threadKey }) => threadKey),
     ),
     lockTasks(sql, idsOf(locations)),
-    lockEarliestOthers(sql, needsOthers ? exclusions : []),
+    lockOthers?.(sql, exclusions) ?? new Map<string, null>(),
     lockLeases(
       sql,
       locations.map(({ id, threadKey }) => leaseKeyOf(id, threadKey)),
@@ -218,7 +222,7 @@ const lockRowsThenOthers = async (
   locations: readonly TaskLocation[],
   exclusions: readonly MemberExclusion[],
 ): ReturnType<typeof lockRows> => {
-  const locks = await lockRows(sql, locations, exclusions, false);
+  const locks = await lockRows(sql, locations, exclusions);
   const lines = exclusions.map(({ threadKey, excludedIds }) => ({
     threadKey,
     excludedIds: excludedIds.filter((id) => locks.tasks.get(id)?.threadKey === threadKey),

@@ -41,6 +41,8 @@ export class ReplicaCache {
   readonly laneScans = new LaneScans();
   /** The queues whose front has more blocked tasks (their limit keys are full) than a claim can scan past. */
   readonly longBacklogs = new Marks();
+  /** The queues in which an early claim has lately found stored ready tasks. */
+  readonly withReadyTasks = new Marks();
   /** The queues in which this replica has written a note for callers without types (L9). */
   readonly notedWithoutTypes = new Marks();
   readonly bookmarks = new Bookmarks();

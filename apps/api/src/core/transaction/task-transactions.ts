@@ -2,6 +2,7 @@ import { errorKindOf } from '../../database/database-error.js';
 import { CommitOpen, Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { hasExactNumber } from '../../shared/exact-json.js';
+import type { ReadyTask } from '../../store/claim/ready-index.js';
 import { addToCounters, CounterDelta } from '../../store/queues/counters.js';
 import { addToJoinCounts, JoinDelta } from '../../store/joins/join-counts.js';
 import { ChangedLanes } from '../../store/claim/changed-lanes.js';
@@ -21,6 +22,21 @@ import { ReplicaCache } from './replica-cache.js';
 import { QueueStatsRecorder } from './stats-recorder.js';
 import { SeparatedQueues } from './separated-queues.js';
 import { UnwrittenAttempts } from './unwritten-attempts.js';
+
+/** All tasks that a transaction is about to make eligible, with the queues and the time that it read under its locks. */
+export interface UnwrittenTasks {
+  readonly tasks: readonly ReadyTask[];
+  readonly queues: readonly QueueRecord[];
+  readonly nowMs: number;
+}
+
+/** The steps of an early claim (`claim/early-claim.ts`) that take place while tasks are changed. */
+export interface EarlyChoice {
+  /** Call this in the packet that takes the locks, after the read of the clock. */
+  read(): Promise<void>;
+  /** Returns the ids of the tasks that the caller must write as claimed. */
+  choose(unwritten: UnwrittenTasks): Promise<ReadonlySet<string>>;
+}
 
 /**
  * A running transaction that changes tasks. Code runs its statements through `sql`, and records their side effects
@@ -50,6 +66,10 @@ export class TaskTransaction {
   followUps = 0;
   readonly newFeatures: Feature[] = [];
   storesFirstExactNumber = false;
+  /** Set if the transaction tries to claim the tasks that it promotes before it writes them. */
+  earlyClaim: EarlyChoice | undefined;
+  /** Steps that need the ids that arrive with the response to the commit. */
+  readonly afterCommit: (() => Promise<void>)[] = [];
   /** Cleanup to run if the commit hangs, and then succeeds after the callers have been sent an error. */
   readonly afterLateCommit: ((transactions: TaskTransactions) => Promise<unknown>)[] = [];
 
@@ -150,6 +170,7 @@ export class TaskTransactions {
         this.finishLate(error, latest?.afterLateCommit ?? []).catch(() => undefined);
       throw error;
     });
+    for (const step of transaction.afterCommit) await step();
     this.noteForBookmarks(transaction);
     const { ready } = transaction;
     for (const queueId of ready.queueIds) this.notifier.notifyReady(queueId, ready.typesIn(queueId));

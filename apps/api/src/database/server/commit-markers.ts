@@ -52,13 +52,14 @@ const generatedIdsOf = ({ first_id: first, id_step: step }: GeneratedRow): Gener
 
 /**
  * A row that a transaction inserts, so that the row exists if and only if the transaction committed. The marker also
- * stores the ids that the transaction generated, because the response with those ids may be lost.
+ * stores the ids that the transaction generated, because the response with those ids may be lost. A row holds the ids
+ * of one INSERT, so each further INSERT adds a row.
  */
 export class CommitMarker {
   readonly value = randomBytes(16);
   isWritten = false;
-  private keepsIds = false;
-  private recovered: GeneratedIds | undefined;
+  /** The marks of the rows that hold ids, each with its ids once they have been recovered. */
+  private readonly recovered = new Map<Buffer, GeneratedIds | null>();
 
   /** With `obeysReadOnly`, the transaction fails on a read-only server, whatever the privileges of the user. */
   constructor(readonly obeysReadOnly = false) {}
@@ -73,39 +74,30 @@ export class CommitMarker {
     this.isWritten = true;
   }
 
-  /** Inserts rows, and writes the marker with the ids that they get. Returns a function that reads these ids, in order. */
-  insertWithIds(sql: Sql, statement: string, rows: readonly unknown[]): () => Promise<string[]> {
-    if (this.isWritten) throw new Error('The marker of this transaction has been written.');
+  /** Inserts `count` rows, and stores the ids that they get. Returns a function that reads these ids, in order. */
+  insertWithIds(sql: Sql, insert: Parameters<Sql['change']>, count: number): () => Promise<string[]> {
+    const mark = this.isWritten ? randomBytes(16) : this.value;
     this.isWritten = true;
-    this.keepsIds = true;
-    const readIds =
-      rows.length === 1 ? this.insertOne(sql, statement, rows) : this.insertMany(sql, statement, rows);
+    this.recovered.set(mark, null);
+    const inserted = sql.changeAtEnd(...insert);
+    sql.defer(insertMarkerWithIds, [mark]);
+    // A single row needs no SELECT for its id, because the response to the INSERT has the first generated id.
+    const selected = count === 1 ? undefined : sql.rowsAtEnd<GeneratedRow>(selectGenerated);
+    const readIds = async (): Promise<GeneratedIds> =>
+      generatedIdsOf((await selected?.())?.[0] ?? { first_id: (await inserted()).insertId, id_step: 1 });
     return async () => {
-      const { first, step } = this.recovered ?? (await readIds());
-      return Array.from({ length: rows.length }, (_, place) => String(first + BigInt(place) * step));
+      const { first, step } = this.recovered.get(mark) ?? (await readIds());
+      return Array.from({ length: count }, (_, place) => String(first + BigInt(place) * step));
     };
-  }
-
-  /** A single row needs no SELECT for its id, because the response to the INSERT has the first generated id. */
-  private insertOne(sql: Sql, statement: string, rows: readonly unknown[]): () => Promise<GeneratedIds> {
-    const inserted = sql.changeAtEnd(statement, [rows]);
-    sql.defer(insertMarkerWithIds, [this.value]);
-    return async () => ({ first: BigInt((await inserted()).insertId), step: 1n });
-  }
-
-  private insertMany(sql: Sql, statement: string, rows: readonly unknown[]): () => Promise<GeneratedIds> {
-    sql.defer(statement, [rows]);
-    sql.defer(insertMarkerWithIds, [this.value]);
-    const selected = sql.rowsAtEnd<GeneratedRow>(selectGenerated);
-    return async () => generatedIdsOf((await selected())[0] ?? { first_id: null, id_step: null });
   }
 
   /** Reads the generated ids of a committed transaction whose response was lost. */
   async recoverIds(connection: Pick<Connection, 'query'>): Promise<void> {
-    if (!this.keepsIds) return;
-    const [row] = (await connection.query(selectMarker, [this.value])) as GeneratedRow[];
-    if (row === undefined) throw new Error('The marker of a committed transaction is gone.');
-    this.recovered = generatedIdsOf(row);
+    for (const mark of this.recovered.keys()) {
+      const [row] = (await connection.query(selectMarker, [mark])) as GeneratedRow[];
+      if (row === undefined) throw new Error('The marker of a committed transaction is gone.');
+      this.recovered.set(mark, generatedIdsOf(row));
+    }
   }
 }
 

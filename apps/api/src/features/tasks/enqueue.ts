@@ -92,16 +92,16 @@ export const enqueueIn = async (
     locking,
     placeTasks(transaction, arrivals),
     findRefusalsOfFull(transaction, assumed),
+    direct?.read(transaction, [...seen.values()]),
   ]);
   const parts = assumed.map((part) => ({
     ...part,
     queue: requireUnchanged(part.queue, queues),
   }));
   CallsRefused.throwIfAny(refusals);
-  // The commit's round trip can return the generated ids of only one insert. If this transaction also claims tasks,
-  // that must be the insert of the leases, so the task ids are fetched now.
-  const isClaiming = direct?.takeCallersFor(placement.tasks) === true;
-  const ids = await insertPlaced(transaction, placement, { needsIds: !isPlain || isClaiming });
+  const options = { queues: [...queues.values()], needsIds: !isPlain };
+  const ids = await (direct?.insert(transaction, placement, options) ??
+    insertPlaced(transaction, placement, options));
   const inserted = { parts, placed: placement.tasks, ids };
   return {
     repeated: isPlain ? noRepeated : await recordIds(transaction.sql, await byQueue(inserted)),

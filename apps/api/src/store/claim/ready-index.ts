@@ -68,6 +68,9 @@ export const stoppedAtEnds = <Result>(
 /** The most bytes that a task adds to a response, apart from its payload. */
 export const envelopeBytes = 3_200;
 
+/** The largest payload that a claim takes in a shared transaction. This bounds how much that transaction reads. */
+export const maxSharedPayloadBytes = 32 * 1_024;
+
 /** The start of the ready index. */
 export const firstPosition: ReadyPosition = { rank: 0, id: '0' };
 
@@ -230,6 +233,16 @@ export const readReadyTypes = async (sql: Sql, step: ReadyStep): Promise<SeenTyp
   }
   return { types, lastRank, end };
 };
+
+const selectAnyReady = `
+  SELECT queue_id FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id IN (?) AND ${inMainLane} AND ${isDue} LIMIT 1`;
+
+/** Returns one of these queues that has a ready task in its main lane, or undefined. Takes no lock. */
+export const findQueueWithReady = async (
+  sql: Sql,
+  queueIds: readonly number[],
+): Promise<number | undefined> =>
+  (await sql.rows<{ queue_id: number }>(selectAnyReady, [queueIds]))[0]?.queue_id;
 
 /** Increments each task's attempt count, and removes the tasks from the ready index. */
 export const markClaimed = (sql: Sql, ids: readonly string[]): void => {

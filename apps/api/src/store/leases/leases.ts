@@ -4,8 +4,9 @@ import { HexBytes } from '../../database/statement-text.js';
 import { indexBy } from '../../shared/collections.js';
 import { sqlTime } from '../../shared/time.js';
 import { deletionByKey } from '../sql/deletions.js';
-import { insertGeneratingAtEnd } from '../sql/generated-ids.js';
+import { insertedAt, insertGeneratingAtEnd } from '../sql/generated-ids.js';
 import { deferRows, idValues, keyValues, rowTable } from '../sql/key-lists.js';
+import type { InsertedIds } from '../tasks/task-inserts.js';
 
 const keyBytes = 16;
 
@@ -20,9 +21,11 @@ export const leaseKeyOf = (taskId: string, threadKey: string | null): string =>
     .toString(16)
     .padStart(keyBytes * 2, '0');
 
+const leaseKeyIn = (threadKey: string, taskId: string): string =>
+  `COALESCE(${threadKey}, UNHEX(LPAD(HEX(${taskId}), ${keyBytes * 2}, '0')))`;
+
 /** {@link leaseKeyOf} as an SQL expression, for a row of `tasks` under an alias. */
-export const leaseKeyOfTask = (alias: string): string =>
-  `COALESCE(${alias}.thread_key, UNHEX(LPAD(HEX(${alias}.id), ${keyBytes * 2}, '0')))`;
+export const leaseKeyOfTask = (alias: string): string => leaseKeyIn(`${alias}.thread_key`, `${alias}.id`);
 
 const largestTaskId = 2n ** 63n - 1n;
 
@@ -103,6 +106,9 @@ const insertedColumns =
   'slot, task_id, queue_id, worker_id, started_at, expires_at, timeout_ms, limit_key, dequeue_digest';
 const insertRows = `INSERT INTO leases (${insertedColumns}) VALUES ?`;
 const insertReservingRows = `INSERT INTO leases (${insertedColumns}, reserved_ids, reserved_at) VALUES ?`;
+const rowOfNewTask = `(${leaseKeyIn('?', insertedAt('?'))}, ${insertedAt('?')}, ?)`;
+const insertRowsOfNewTasks = (count: number): string =>
+  `INSERT INTO leases (${insertedColumns}) VALUES ${Array<string>(count).fill(rowOfNewTask).join(', ')}`;
 const selectLapsed = `
   SELECT l.task_id, l.queue_id, l.started_at, l.expires_at, l.slot, NOW(3) AS found_at
   FROM leases l FORCE INDEX (leases_by_expiry)
@@ -139,38 +145,65 @@ export const lockFreeLeases = async (sql: Sql, keys: readonly string[]): Promise
 export const readLeases = async (sql: Sql, keys: readonly string[]): Promise<Map<string, Lease>> =>
   keys.length === 0 ? new Map() : byKey(await sql.rows<LeaseRow>(selectByKey, [keyValues(keys)]));
 
-/** New leases. The database generates their tokens, which arrive with the response to the commit. */
-export interface InsertedLeases {
-  /** Returns the leases with their tokens, by task id. Calling this before the commit may cost an extra round trip. */
-  byTask(): Promise<Map<string, Lease>>;
-}
+/**
+ * Returns the tokens of new leases, by the `taskId` of each lease. The database generates the tokens, which arrive with
+ * the response to the commit. Calling this before the commit may cost an extra round trip.
+ */
+export type NewTokens = () => Promise<Map<string, string>>;
 
-/** Inserts leases. The primary key rejects a second lease for the same thread or task (R1). */
-export const insertLeases = async (sql: Sql, leases: readonly NewLease[]): Promise<InsertedLeases> => {
-  if (leases.length === 0) return { byTask: () => Promise.resolve(new Map()) };
+const termsOf = (lease: NewLease): unknown[] => [
+  lease.queueId,
+  lease.workerId,
+  sqlTime(lease.startedAtMs),
+  sqlTime(lease.expiresAtMs),
+  lease.timeoutMs,
+  lease.limitKey,
+  lease.dequeueDigest === undefined ? null : new HexBytes(lease.dequeueDigest),
+];
+
+/**
+ * Inserts leases. The primary key rejects a second lease for the same thread or task (R1). If the tasks are new, pass
+ * their `inserted` ids. Each `taskId` is then the task's place among those ids, and no lease may have a reservation.
+ */
+export const insertLeases = async (
+  sql: Sql,
+  leases: readonly NewLease[],
+  inserted?: InsertedIds,
+): Promise<NewTokens> => {
+  if (leases.length === 0) return () => Promise.resolve(new Map());
   const sorted = leases.toSorted((left, right) => (left.key < right.key ? -1 : 1));
-  const rows = sorted.map((lease): unknown[] => [
-    new HexBytes(lease.key),
-    lease.taskId,
-    lease.queueId,
-    lease.workerId,
-    sqlTime(lease.startedAtMs),
-    sqlTime(lease.expiresAtMs),
-    lease.timeoutMs,
-    lease.limitKey,
-    lease.dequeueDigest === undefined ? null : new HexBytes(lease.dequeueDigest),
-  ]);
-  const isReserving = sorted.some(({ reservation }) => reservation !== null);
-  if (isReserving)
-    for (const [index, { reservation, dequeuedAtMs }] of sorted.entries())
-      rows[index]?.push(reservation?.ids.join() ?? null, sqlTime(dequeuedAtMs));
-  const tokens = await insertGeneratingAtEnd(sql, isReserving ? insertReservingRows : insertRows, rows);
-  const byTask = async (): Promise<Map<string, Lease>> => {
-    const generated = await tokens();
-    const inserted = sorted.map((lease, index) => ({ token: generated[index] ?? '', ...lease }));
-    return indexBy(inserted, ({ taskId }) => taskId);
-  };
-  return { byTask };
+  const tokens =
+    inserted?.known === null ? insertByPlace(sql, sorted) : await insertById(sql, sorted, inserted?.known);
+  return async () => new Map((await tokens()).map((token, index) => [sorted[index]?.taskId ?? '', token]));
+};
+
+const insertById = (
+  sql: Sql,
+  leases: readonly NewLease[],
+  newIds: readonly string[] | undefined,
+): Promise<() => Promise<string[]>> => {
+  const isReserving = leases.some(({ reservation }) => reservation !== null);
+  const rows = leases.map((lease) => {
+    const id = newIds?.[Number(lease.taskId)] ?? lease.taskId;
+    const row = [
+      new HexBytes(isThreadKey(lease.key) ? lease.key : leaseKeyOf(id, null)),
+      id,
+      ...termsOf(lease),
+    ];
+    if (isReserving) row.push(lease.reservation?.ids.join() ?? null, sqlTime(lease.dequeuedAtMs));
+    return row;
+  });
+  return insertGeneratingAtEnd(sql, isReserving ? insertReservingRows : insertRows, rows);
+};
+
+/** Inserts the leases of tasks whose own INSERT is still queued, so that only the database knows their ids. */
+const insertByPlace = (sql: Sql, leases: readonly NewLease[]): (() => Promise<string[]>) => {
+  if (sql.marker === null) throw new Error('Tasks were inserted without their ids and without a marker.');
+  const values = leases.flatMap((lease) => {
+    const place = Number(lease.taskId);
+    return [isThreadKey(lease.key) ? new HexBytes(lease.key) : null, place, place, termsOf(lease)];
+  });
+  return sql.marker.insertWithIds(sql, [insertRowsOfNewTasks(leases.length), values], leases.length);
 };
 
 const selectByToken = `

@@ -49,7 +49,7 @@ export const insertGeneratingAtEnd = async (
     const ids = await insertGenerating(sql, statement, [rows]);
     return () => Promise.resolve(ids);
   }
-  return sql.marker.insertWithIds(sql, statement, rows);
+  return sql.marker.insertWithIds(sql, [statement, [rows]], rows.length);
 };
 
 /** SQL for the AUTO_INCREMENT value of one row in the last INSERT. `place` is the row's zero-based index. */

@@ -3,8 +3,10 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { HexBytes } from '../../database/statement-text.js';
 import { batchesWithin, indexBy } from '../../shared/collections.js';
 import { sqlTime } from '../../shared/time.js';
+import { maxSharedPayloadBytes } from '../claim/ready-index.js';
 import { rowTable } from '../sql/key-lists.js';
 import type { Prepared } from '../sql/statements.js';
+import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from '../tasks/tasks.js';
 import { memberColumns, memberOf, type MemberRow, type ThreadMember, type ThreadRecord } from './threads.js';
 
 /** A thread to search for its earliest member, and the members to ignore. */
@@ -147,4 +149,28 @@ export const readEarliestOthers: EarliestSearch = async (sql, exclusions) => {
 export const lockEarliestOthers: EarliestSearch = async (sql, exclusions) => {
   const rows = await findEarliest<MemberRow>(sql, exclusions, [memberColumns, []], 'FOR UPDATE');
   return byThread(exclusions, rows.map(memberOf));
+};
+
+/** A member with all that a claim needs. */
+export interface WholeMember extends LiveTask {
+  readonly threadKey: string;
+  readonly payload: string;
+}
+
+export const isWhole = (member: object): member is WholeMember => 'payload' in member;
+
+const wholeColumns = `${liveColumns}, IF(t.payload_bytes <= ${maxSharedPayloadBytes}, t.payload, NULL) AS payload`;
+
+/** Like {@link lockEarliestOthers}, but each member is a {@link WholeMember} unless its payload is large. */
+export const lockWholeEarliestOthers: EarliestSearch = async (sql, exclusions) => {
+  type Row = LiveTaskRow & MemberRow & { payload: string | null };
+  const rows = await findEarliest<Row>(sql, exclusions, [wholeColumns, []], 'FOR UPDATE');
+  return byThread(
+    exclusions,
+    rows.map((row) =>
+      row.payload === null
+        ? memberOf(row)
+        : Object.assign(liveTaskOf(row), memberOf(row), { payload: row.payload }),
+    ),
+  );
 };

@@ -380,7 +380,7 @@ describe('A waiting dequeue by type', () => {
     await untilWaiting(spool, queue, 1, ['mail']);
     const untyped = waitFor(queue, [null]);
     await untilWaiting(spool, queue, 1, [null]);
-    const claims = countStatements(spool.database, /tasks t FORCE INDEX \(PRIMARY\) SET t.ready_at/);
+    const claims = countStatements(spool.database, /INSERT INTO leases/);
     await here.enqueue(queue, { type: 'fax' });
     const any = waitFor(queue);
     expect(await any).toBe('fax');

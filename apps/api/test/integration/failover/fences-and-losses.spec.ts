@@ -72,7 +72,7 @@ describe('A primary that turns read-only, although the user may write there', ()
     const before = await rowsOf(first);
     const writing = spool.application.app.get(Database).write(async (sql) => {
       const insert = 'INSERT INTO transaction_marks (mark, made_at) VALUES ?';
-      await sql.marker.insertWithIds(sql, insert, [['early', new Date()]])();
+      await sql.marker.insertWithIds(sql, [insert, [[['early', new Date()]]]], 1)();
       await fence(first);
     });
     await expect(writing).rejects.toThrow('is read-only');

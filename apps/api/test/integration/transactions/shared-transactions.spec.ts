@@ -16,7 +16,7 @@ import {
   untilWaiting,
 } from '@spool/test-bed/support/task-calls.js';
 import { productionTimes, setUpTimers, steadyTransactions } from '@spool/test-bed/support/timers.js';
-import { maxSharedPayloadBytes } from '../../../src/core/claim/main-lane.js';
+import { Poller, pollEveryMs } from '../../../src/core/long-poll/poller.js';
 import { QueueBookmark } from '../../../src/store/claim/bookmarks.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
 import { exactTasks } from '../../../src/core/transaction/type-scans.js';
@@ -28,6 +28,7 @@ import { ExpireHolds } from '../../../src/features/threads/expire-holds.job.js';
 import { ExchangeService } from '../../../src/features/leases/exchange.service.js';
 import { SettleService } from '../../../src/features/leases/settle.service.js';
 import { EnqueueService } from '../../../src/features/tasks/enqueue.service.js';
+import { maxSharedPayloadBytes } from '../../../src/store/claim/ready-index.js';
 import { threadKeyOf } from '../../../src/store/threads/threads.js';
 import { testAuditContext, testCaller } from '../../support/test-caller.js';
 
@@ -391,41 +392,26 @@ describe('An enqueue for which a caller waits', () => {
     expect(await here.complete(taken.flat())).toMatchObject([{ status: 'ok' }, { status: 'ok' }]);
   });
 
-  /** Makes a task ready that no search of this replica has found yet. */
-  const beforeClaim = (change) => {
-    const run = transactions().run.bind(transactions());
-    jest.spyOn(transactions(), 'run').mockImplementationOnce((purpose, work) =>
-      run(purpose, async (transaction) => {
-        const send = transaction.sql.change.bind(transaction.sql);
-        jest.spyOn(transaction.sql, 'change').mockImplementationOnce(async (...statement) => {
-          await change();
-          return await send(...statement);
-        });
-        return await work(transaction);
-      }),
-    );
-  };
+  /** Without polls, no search of this replica finds a task of another replica before the enqueue does. */
+  const withoutPolls = () => jest.spyOn(Poller.prototype, 'poll').mockResolvedValue(pollEveryMs);
 
   it('R2: gives the caller an earlier task of another replica first', async () => {
+    withoutPolls();
     const [queue] = await makeQueues({});
     const { poll } = await waitIn(queue, { max: 1 });
-    let earlier;
-    beforeClaim(async () => (earlier = await elsewhere.enqueue(queue, { priority: 0 })));
+    const earlier = await elsewhere.enqueue(queue, { priority: 0 });
     const own = await enqueue(queue);
     expect([idsOf(await poll), idsOf(await here.dequeue(queue))]).toEqual([[earlier.id], [own.id]]);
   });
 
   it('succeeds although its claim cannot share the transaction', async () => {
+    withoutPolls();
     const queues = await makeQueues({}, {});
     const polls = [await waitIn(queues[0]), await waitIn(queues[1])];
-    let large;
-    beforeClaim(
-      async () =>
-        (large = await elsewhere.enqueue(queues[0], {
-          payload: 'x'.repeat(maxSharedPayloadBytes),
-          priority: 0,
-        })),
-    );
+    const large = await elsewhere.enqueue(queues[0], {
+      payload: 'x'.repeat(maxSharedPayloadBytes),
+      priority: 0,
+    });
     const tasks = await Promise.all(queues.map((queue) => enqueue(queue)));
     const taken = await Promise.all(polls.map(({ poll }) => poll));
     expect(taken.map(([{ id }]) => id)).toEqual([large.id, tasks[1].id]);
