@@ -342,13 +342,13 @@ const writeThreads = (
     sql,
     demoted.map(({ id, scheduledAtMs, attempt }) => ({ id, scheduledAtMs, attempt, eligibleAtMs: null })),
   );
-  const lines = new Map(
-    cache.bookmarks.isPurgeBehind ? batches.map((batch) => [batch.thread.key, lineAfter(batch)]) : [],
-  );
-  const updates = [...threadPlans.plans].map(([key, { current, size }]) => {
-    if (current === null) throw new Error(`Thread ${key} has new members but no current one.`);
-    const lastArrivalMs = schedule.lastArrivalMs.get(key) ?? null;
-    return { key, current: currentOf(current, ids), size, lastArrivalMs, line: lines.get(key) };
+  const updates = batches.map((batch) => {
+    const { thread } = batch;
+    const { current = null, size = 0 } = threadPlans.plans.get(thread.key) ?? {};
+    if (current === null) throw new Error(`Thread ${thread.key} has new members but no current one.`);
+    const lastArrivalMs = schedule.lastArrivalMs.get(thread.key) ?? null;
+    const line = cache.bookmarks.isPurgeBehind ? lineAfter(batch) : undefined;
+    return { thread, current: currentOf(current, ids), size, lastArrivalMs, line };
   });
   updateThreads(sql, updates);
 };

@@ -242,8 +242,17 @@ const writeThreadRows = (sql: Sql, repairs: readonly DecidedRepair[]): void => {
   );
   updateThreads(
     sql,
-    changed.flatMap(({ row: { key, lastArrivalMs }, thread }) =>
-      thread === 'none' ? [] : [{ key, lastArrivalMs, current: { id: thread.currentId }, size: thread.size }],
+    changed.flatMap(({ row, thread }) =>
+      thread === 'none'
+        ? []
+        : [
+            {
+              thread: row,
+              lastArrivalMs: row.lastArrivalMs,
+              current: { id: thread.currentId },
+              size: thread.size,
+            },
+          ],
     ),
   );
 };

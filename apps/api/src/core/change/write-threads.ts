@@ -159,10 +159,9 @@ const writeOtherThreads = (
 ): void => {
   const updates: ThreadUpdate[] = [];
   for (const [key, { current, size }] of threadPlans.plans) {
-    if (promotions.has(key)) continue;
-    const lastArrivalMs = locked.threads.get(key)?.lastArrivalMs ?? null;
-    if (current?.kind === 'member')
-      updates.push({ key, current: { id: current.id }, size, lastArrivalMs, line: lines.get(key) });
+    const thread = locked.threads.get(key);
+    if (thread === undefined || promotions.has(key) || current?.kind !== 'member') continue;
+    updates.push({ thread, current, size, lastArrivalMs: thread.lastArrivalMs, line: lines.get(key) });
   }
 
   updateThreads(transaction.sql, updates);

@@ -58,7 +58,7 @@ export interface ThreadIdentity {
 
 /** A thread's row after a change. */
 export interface ThreadUpdate {
-  readonly key: string;
+  readonly thread: ThreadIdentity;
   /** The current member, given by its id or, for a new task, by its row index in the last INSERT. */
   readonly current: { readonly id: string } | { readonly insertedAt: number };
   readonly size: number;
@@ -110,12 +110,18 @@ const upsertThreads = (count: number): string => `
  * Updates threads, and increments the counter `decisions` so that each row changes even if its other values stay the
  * same. A Galera cluster does not share locks between nodes, and detects conflicts only on changed rows. The increment
  * therefore stops two nodes from committing concurrent decisions about one thread (ADR 34).
+ *
+ * The rows exist, but for a few rows an upsert costs half as much as an UPDATE through JSON_TABLE. A given
+ * `front_task_id` of 0 or less is the negated place of a new task in the last INSERT.
  */
 const updateThreadsByKey = `
-  UPDATE /* any order */ ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', front: 'BIGINT', place: 'INT', size: 'INT', arrival: 'DATETIME(3)', line: 'DATETIME(3)', seen: 'BIGINT' })} j
-  STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = UNHEX(j.hex)
-  SET t.front_task_id = COALESCE(j.front, ${insertedAt('j.place')}), t.size = j.size, t.last_arrival_at = j.arrival, t.decisions = t.decisions + 1,
-    t.line_start = j.line, t.line_decisions = j.seen + 1`;
+  INSERT INTO threads (thread_key, thread_id, scope_queue_id, created_at, front_task_id, size, last_arrival_at, line_start, line_decisions)
+  VALUES ? ON DUPLICATE KEY UPDATE
+    front_task_id = IF(VALUES(front_task_id) > 0, VALUES(front_task_id), ${insertedAt('ABS(VALUES(front_task_id))')}),
+    size = VALUES(size), last_arrival_at = VALUES(last_arrival_at), decisions = decisions + 1,
+    line_start = VALUES(line_start), line_decisions = VALUES(line_decisions) + 1`;
+/** The column `created_at` needs a value, although the upsert never stores it. */
+const unusedTime = '1970-01-01';
 const pinThreadsByKey =
   'UPDATE /* any order */ threads t FORCE INDEX (PRIMARY) SET t.pinned = ? WHERE t.thread_key IN (?)';
 const deleteThreadsByKey = deletionByKey('threads', 'thread_key');
@@ -203,21 +209,23 @@ export const lockOrCreateThreads = (sql: Sql, threads: readonly ThreadIdentity[]
   sql.defer(upsertThreads(sorted.length), values);
 };
 
-/** Updates the rows of existing threads. A thread that has been deleted is not created again. */
+/** Updates the rows of threads that this transaction has locked. */
 export const updateThreads = (sql: Sql, updates: readonly ThreadUpdate[]): void => {
   if (updates.length === 0) return;
   const rows = updates
-    .toSorted((left, right) => (left.key < right.key ? -1 : 1))
-    .map(({ key, current, size, lastArrivalMs, line }) => ({
-      hex: key,
-      front: 'id' in current ? current.id : undefined,
-      place: 'id' in current ? undefined : current.insertedAt,
+    .toSorted((left, right) => (left.thread.key < right.thread.key ? -1 : 1))
+    .map(({ thread, current, size, lastArrivalMs, line }) => [
+      new HexBytes(thread.key),
+      thread.threadId,
+      thread.scopeQueueId,
+      unusedTime,
+      'id' in current ? BigInt(current.id) : -current.insertedAt,
       size,
-      arrival: sqlTimeOrNull(lastArrivalMs),
-      line: line && sqlTimeOrNull(line.lineStartMs),
-      seen: line?.decisions,
-    }));
-  sql.defer(updateThreadsByKey, [JSON.stringify(rows)]);
+      sqlTimeOrNull(lastArrivalMs),
+      line && sqlTimeOrNull(line.lineStartMs),
+      line?.decisions,
+    ]);
+  sql.defer(updateThreadsByKey, [rows]);
 };
 
 /** Pins or unpins the current members of locked threads. */
