@@ -17,9 +17,10 @@ const faulty = forAllTests(
 );
 const timers = setUpTimers({ ...steadyTransactions, readyTasksMs: neverMs, maxIdleMs: neverMs });
 const here = new TaskCalls((...request) => faulty().call(...request));
+const dequeueId = crypto.randomUUID();
 /** A dequeue with an id begins to wait in an empty queue without a claim. */
 const named = new TaskCalls((method, path, body) =>
-  faulty().call(method, path, body, { 'spool-dequeue-id': crypto.randomUUID() }),
+  faulty().call(method, path, body, { 'spool-dequeue-id': dequeueId }),
 );
 const elsewhere = new TaskCalls(spool.call);
 beforeAll(() => stopJobs(spool.application));
@@ -152,6 +153,25 @@ describe('An enqueue for a waiting worker', () => {
     expect(idsOf((await Promise.all(waiting.map(({ tasks }) => tasks))).flat())).toEqual(idsOf(urgent));
   });
 
+  it('leaves the task ready if the worker leaves between its packets', async () => {
+    const queue = await makeQueue();
+    const waiting = await wait(queue, {}, 1, named);
+    before(DirectClaims.prototype, 'insert', async () => {
+      await faulty().call('POST', `/v1/queues/${queue}/cancel-dequeues`, { dequeueIds: [dequeueId] });
+      expect(await waiting.tasks).toEqual([]);
+    });
+    const { id } = await here.enqueue(queue);
+    expect(await here.task(id)).toMatchObject({ phase: 'ready', attempt: 0 });
+  });
+
+  it('obeys a rate that another replica has just set', async () => {
+    const queue = await makeQueue();
+    const waiting = await wait(queue);
+    await elsewhere.putQueue(queue, { threadScope: 'queue', limits: { rate: { tasks: 1, perMs: 600_000 } } });
+    await here.enqueueBatch(queue, [{}, {}]);
+    expect(await waiting.tasks).toHaveLength(1);
+  });
+
   it('displaces a head that is not due', async () => {
     const queue = await makeQueue();
     await here.enqueue(queue, { threadId: 'a', delayMs: 600_000 });
@@ -209,6 +229,15 @@ describe("An exchange for a thread's next task", () => {
     const first = await exchange();
     expect(idsOf([...first, ...(await exchange({}, first))])).toEqual(idsOf(urgent));
     expect(read).toHaveBeenCalledTimes(1);
+  });
+
+  it('leaves a next task that belongs to another queue', async () => {
+    const [queue, other] = [await here.makeQueue(), await here.makeQueue()];
+    await here.enqueue(queue, { threadId: queue });
+    const next = await here.enqueue(other, { threadId: queue });
+    const complete = leasesOf([await here.takeOne(queue)]);
+    expect((await here.exchange(queue, { complete, dequeue: { workerId: 'w' } })).tasks).toEqual([]);
+    expect(await here.takeOne(other)).toMatchObject({ id: next.id, attempt: 1 });
   });
 
   it('obeys a pause of another replica', async () => {

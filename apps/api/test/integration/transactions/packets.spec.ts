@@ -28,7 +28,7 @@ describe('A call on a warm replica', () => {
     { kind: 'many threads', threads: Array.from({ length: 50 }, (_, index) => `${index}`) },
     { kind: 'free tasks', threads: Array.from({ length: 50 }, () => null) },
   ])(
-    'takes two packets to enqueue, dequeue and complete $kind, and three to exchange',
+    'takes two packets to enqueue, dequeue and complete $kind, and three to exchange beside a ready task',
     async ({ threads, types }) => {
       const calls = new TaskCalls(faulty().call);
       const queue = await calls.makeQueue({ threadScope: 'queue' });
