@@ -36,6 +36,7 @@ export * from './scalars.js';
 export * from './schedule.js';
 export { memberPaths, splitUnknown } from './schema-members.js';
 export * from './search.js';
+export * from './server-clock.js';
 export * from './session.js';
 export * from './side-effects.js';
 export * from './spreadsheet.js';

@@ -89,7 +89,9 @@ export class Screen {
   #isDue(query: Query, nowMs: number): boolean {
     if (!this.#changed.has(query.queryHash) || query.state.fetchStatus === 'fetching') return false;
     const intervals = scopesOf(query).map(({ minIntervalMs = 0 }) => minIntervalMs);
-    return query.state.status === 'error' || nowMs - query.state.dataUpdatedAt >= Math.min(...intervals);
+    // TanStack dates a read by the browser's clock, which may have been set back since.
+    const ageMs = Math.abs(nowMs - query.state.dataUpdatedAt);
+    return query.state.status === 'error' || ageMs >= Math.min(...intervals);
   }
 
   #shown(): Query[] {
@@ -221,14 +223,14 @@ export class RefreshScheduler {
       // A read that is under way confirms for itself, or the service does not respond to it.
       if (this.#status.state === 'live' && !this.#isRefreshing)
         this.#setStatus({ confirmedAtMs: Date.now() });
-      if (Date.now() - this.#wholeScreenAtMs >= wholeScreenIntervalMs) this.#read('everything');
+      if (performance.now() - this.#wholeScreenAtMs >= wholeScreenIntervalMs) this.#read('everything');
       else this.#schedule(0);
     });
   }
 
   /** Refetches the queries that show these changes. */
   #read(changes: ScreenChanges): void {
-    if (changes === 'everything') this.#wholeScreenAtMs = Date.now();
+    if (changes === 'everything') this.#wholeScreenAtMs = performance.now();
     this.#screen.mark(changes);
     this.#schedule(0);
   }
@@ -241,17 +243,17 @@ export class RefreshScheduler {
 
   #schedule(delayMs: number): void {
     window.clearTimeout(this.#refreshTimer);
-    const waitMs = Math.max(delayMs, this.#earliestRefreshMs - Date.now(), 0);
+    const waitMs = Math.max(delayMs, this.#earliestRefreshMs - performance.now(), 0);
     this.#refreshTimer = window.setTimeout(() => void this.#refreshNow(), waitMs);
   }
 
   async #refreshNow(): Promise<void> {
     if (this.#isRefreshing) return this.#schedule(minRefreshIntervalMs);
     this.#isRefreshing = true;
-    const startedAtMs = Date.now();
+    const startedAtMs = performance.now();
     const { isReached, isWaiting, readCount } = await this.#screen.refresh().finally(() => {
       this.#isRefreshing = false;
-      this.#earliestRefreshMs = Date.now() + restMs(Date.now() - startedAtMs);
+      this.#earliestRefreshMs = performance.now() + restMs(performance.now() - startedAtMs);
     });
     if (!this.#isRunning) return;
     if (!isReached) this.#setStatus({ state: 'reconnecting' });

@@ -13,7 +13,7 @@ import { formatDuration } from '../../ui/format.js';
 import { keepEarlyKeys, KeyHelp, takeEarlyKeys, useKeyListener } from '../../ui/keys.js';
 import { observable, useObservable } from '../../ui/observable.js';
 import { Page } from '../../ui/page/page.js';
-import { useNow } from '../../ui/time/time.js';
+import { useAgeMs } from '../../ui/time/time.js';
 import { AccountMenu } from './account-menu.js';
 import { DialogHost } from './dialog-host.js';
 import { EditGuard } from './edit-guard.js';
@@ -61,8 +61,7 @@ const staleAfterMs = 5_000;
 
 const LiveStatusBadge = () => {
   const { state, isPolling, confirmedAtMs, pause, resume } = useLive();
-  const nowMs = useNow();
-  const ageMs = confirmedAtMs === null ? 0 : nowMs - confirmedAtMs;
+  const ageMs = useAgeMs(confirmedAtMs ?? Infinity);
   const isPaused = state === 'paused';
   const isStale = state === 'live' && ageMs >= staleAfterMs;
   const source = isPolling ? 'Refreshed every 2 s' : 'Updated on every change';
@@ -167,7 +166,7 @@ const reload = (): void => window.location.reload();
 
 const reloadOnce = (): void => {
   const reloadedAtMs = Number(sessionStorage.getItem(storageKey) ?? 0);
-  if (Date.now() - reloadedAtMs < minReloadIntervalMs) return;
+  if (Math.abs(Date.now() - reloadedAtMs) < minReloadIntervalMs) return;
   sessionStorage.setItem(storageKey, String(Date.now()));
   reload();
 };

@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { isUnreachable } from '../../api/live/live-updates.js';
 import { formatDuration } from '../../ui/format.js';
 import { showMarks } from '../../ui/text/text.js';
-import { useNow } from '../../ui/time/time.js';
+import { useAgeMs } from '../../ui/time/time.js';
 
 /** Returns the message of an error; the messages of its fields, if it has any. */
 export const describeError = (error: Error): string =>
@@ -54,11 +54,11 @@ export const ErrorNotice = ({ error, onRetry }: ErrorNoticeProps) => (
 
 /** The notice above data that could not be refreshed. */
 export const StaleNotice = ({ error, onRetry, since }: ErrorNoticeProps & { readonly since: number }) => {
-  const nowMs = useNow();
+  const ageMs = useAgeMs(since);
   return (
     <div className="stale-notice" role="alert">
       <span>
-        Data from {formatDuration(nowMs - since)} ago. {describeError(error)}
+        Data from {formatDuration(ageMs)} ago. {describeError(error)}
         <RequestId error={error} />
       </span>
       <Button variant="default" size="compact-xs" onClick={onRetry}>

@@ -11,6 +11,7 @@ import { fromDateField, toDateField } from '../../ui/format.js';
 import { TimeField, type TypedTime } from '../../ui/forms/time-field.js';
 import { guardDialogForm } from '../../ui/forms/unsaved-edits.js';
 import { PageActions } from '../../ui/page/page.js';
+import { serverNowMs } from '../../ui/time/clock.js';
 import { useNow, useZone, zoneName } from '../../ui/time/time.js';
 import { showFailure, showSuccess, showUndoable } from '../changes/toasts.js';
 import { DeadDeletionNotice, SideEffectsNotice } from '../operations/side-effects.js';
@@ -66,7 +67,7 @@ const ScheduleForm = ({
       />
       {typedAt !== null && <Forecast request={{ action: 'reschedule', ids: [id], scheduledAt: typedAt }} />}
       <Group justify="flex-end" gap="xs" mt="md">
-        <Button variant="default" onClick={() => submit(new Date().toISOString())}>
+        <Button variant="default" onClick={() => submit(new Date(serverNowMs()).toISOString())}>
           Run now
         </Button>
         <Button type="submit" loading={reschedule.isPending} disabled={typedAt === null}>

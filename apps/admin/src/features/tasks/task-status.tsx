@@ -1,5 +1,6 @@
 import type { TaskPhase, TaskState, TaskSummary } from '@spool/contracts';
 import type { ReactNode } from 'react';
+import { serverNowMs } from '../../ui/time/clock.js';
 import { useNow } from '../../ui/time/time.js';
 import './task-status.css';
 
@@ -24,7 +25,7 @@ export const isWaitingInBackoff = ({ phase, attempt, scheduledAt }: StatefulTask
   phase === 'waiting' && attempt > 0 && Date.parse(scheduledAt) > nowMs;
 
 /** Returns the status of a task. */
-export const statusOf = (task: StatefulTask, nowMs = Date.now()): TaskStatus => {
+export const statusOf = (task: StatefulTask, nowMs = serverNowMs()): TaskStatus => {
   if (task.state !== 'ENQUEUED') return statusOfState[task.state];
   return isWaitingInBackoff(task, nowMs) ? 'backoff' : (task.phase ?? 'ready');
 };
@@ -33,7 +34,7 @@ export const statusOf = (task: StatefulTask, nowMs = Date.now()): TaskStatus => 
 export const statusLabel = (status: TaskStatus): string => (status === 'done' ? 'completed' : status);
 
 /** The word for the status of a task. A task that died of its expiry stays `dead`, because it needs an operator. */
-export const taskStatusLabel = (task: StatefulTask, nowMs = Date.now()): string =>
+export const taskStatusLabel = (task: StatefulTask, nowMs = serverNowMs()): string =>
   task.state === 'CANCELLED' && task.expired === true ? 'expired' : statusLabel(statusOf(task, nowMs));
 
 /** What the phases of an enqueued task mean. */

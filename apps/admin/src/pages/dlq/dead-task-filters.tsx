@@ -7,6 +7,7 @@ import { PartUnknown } from '../../features/reads/query-result.js';
 import { describeMatches, searchIssuesOf } from '../../features/search/search-text.js';
 import { dayMs, hourMs, isoTime, minuteMs } from '../../ui/format.js';
 import { TimeFilter, type Span } from '../../ui/forms/filters.js';
+import { serverNowMs } from '../../ui/time/clock.js';
 import { DeadSearchBar, type DlqViewProps } from './dead-search-bar.js';
 import { DeathHistogram } from './death-histogram.js';
 
@@ -36,7 +37,7 @@ const presets = [
 
 /** In whole seconds, as the field shows it. */
 const spanOfLast = (durationMs: number): Span => ({
-  from: isoTime(Math.floor((Date.now() - durationMs) / 1_000) * 1_000),
+  from: isoTime(Math.floor((serverNowMs() - durationMs) / 1_000) * 1_000),
   to: undefined,
 });
 

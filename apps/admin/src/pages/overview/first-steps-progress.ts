@@ -5,6 +5,7 @@ import { useMissingPermission } from '../../api/session.js';
 import { isInFirstSteps } from '../../features/threads/thread-meaning.js';
 import { dayMs } from '../../ui/format.js';
 import { storedObservable, useObservable } from '../../ui/observable.js';
+import { serverNowMs } from '../../ui/time/clock.js';
 
 /** How far a new installation has come. */
 export interface Progress {
@@ -39,7 +40,7 @@ const isNew = (queues: readonly Queue[], nowMs: number): boolean =>
  * whether an installation is new, so one that is in use makes no call for them.
  */
 export const useFirstSteps = (queues: readonly Queue[]) => {
-  const [openedAtMs] = useState(Date.now);
+  const [openedAtMs] = useState(serverNowMs);
   const isAdministrator = useMissingPermission('admin') === null;
   const isWanted = !useObservable(isClosed) && isAdministrator && isNew(queues, openedAtMs);
   const { data: samples = [], isPending } = useSamples(isWanted);

@@ -18,6 +18,7 @@ import { addressOfText } from '../../features/search/search-text.js';
 import { PlanRetryAction } from '../../features/task-actions/retry-now.js';
 import { hasFailed } from '../../features/tasks/task-columns.js';
 import { isoTime } from '../../ui/format.js';
+import { serverNowMs } from '../../ui/time/clock.js';
 
 const onDead = ['restart', 'delete'] as const;
 const onEnqueued = ['retry-now', 'reschedule', 'prioritize', 'move', 'hold', 'cancel', 'purge'] as const;
@@ -68,7 +69,7 @@ const selectionOf = (action: OperationAction, text: string): BulkActionSearch =>
     );
     return { ...addressOfText(formatFilter(parts), {}), joinId };
   }
-  const { from, to } = enqueueTimesOf(values, Date.now());
+  const { from, to } = enqueueTimesOf(values, serverNowMs());
   const times = { from: timeOf(from), to: timeOf(to) };
   return { queue, thread, type, tag, joinId, phase, priority: priority?.toString(), limitKey, ...times };
 };

@@ -27,7 +27,7 @@ import {
 import { formatDuration } from '../../ui/format.js';
 import { PageActions } from '../../ui/page/page.js';
 import { IsolatedText, UntrustedText } from '../../ui/text/text.js';
-import { RelativeTime, useNow, useZone, zoneName } from '../../ui/time/time.js';
+import { RelativeTime, useAgeMs, useNow, useZone, zoneName } from '../../ui/time/time.js';
 import { HoldBanner } from './thread-hold.js';
 
 type Lease = NonNullable<TaskSummary['lease']>;
@@ -135,7 +135,7 @@ const HeadReason = ({ head, members }: HeadReasonProps) => {
   );
 };
 
-const nextSentences = (thread: ThreadView, readAtMs: number, context: TimeContext): string[] => {
+const nextSentences = (thread: ThreadView, ageMs: number, context: TimeContext): string[] => {
   const { inProgress, ifItFails, next } = thread;
   const head = thread.head && (visibleTask(thread.head) ?? 'hidden');
   if (thread.hold !== null)
@@ -154,7 +154,7 @@ const nextSentences = (thread: ThreadView, readAtMs: number, context: TimeContex
     ? [completion]
     : [
         completion,
-        describeFailure(agedForecast(ifItFails, context.nowMs - readAtMs), running, head, context),
+        describeFailure(agedForecast(ifItFails, ageMs), running, head, context),
       ];
 };
 
@@ -177,12 +177,13 @@ const WhyHead = ({ live: { view, members } }: { readonly live: LiveThread }) => 
 
 const NextSteps = ({ live }: { readonly live: LiveThread }) => {
   const context = { nowMs: useNow(), zone: zoneName(useZone()) };
+  const ageMs = useAgeMs(live.readAtMs);
   const { inProgress, head, hold } = live.view;
   const idleHead = inProgress === null && hold === null ? head && visibleTask(head) : null;
   return (
     <>
       {idleHead !== null && <IdleReason head={idleHead} />}
-      <p className="state-line">{nextSentences(live.view, live.readAtMs, context).join(' ')}</p>
+      <p className="state-line">{nextSentences(live.view, ageMs, context).join(' ')}</p>
       <WhyHead live={live} />
     </>
   );

@@ -2,21 +2,26 @@ import { useSyncExternalStore } from 'react';
 import { formatRelativeTime, formatTime, fromDateField, type TimeZone } from '../format.js';
 import { storedObservable, useObservable } from '../observable.js';
 import { Dash } from '../text/text.js';
+import { serverNowMs } from './clock.js';
 
 const tickMs = 1_000;
 const listeners = new Set<() => void>();
-let nowMs = Date.now();
+let nowMs = serverNowMs();
+let browserNowMs = Date.now();
 let timer: number | undefined;
 
+const readClocks = (): void => {
+  nowMs = serverNowMs();
+  browserNowMs = Date.now();
+};
+
 const tick = (): void => {
-  nowMs = Date.now();
+  readClocks();
   for (const listener of listeners) listener();
 };
 
 const subscribe = (listener: () => void) => {
   listeners.add(listener);
-  // The clock stands still without listeners, as on the sign-in page.
-  if (timer === undefined) nowMs = Date.now();
   timer ??= window.setInterval(tick, tickMs);
   return () => {
     listeners.delete(listener);
@@ -26,8 +31,18 @@ const subscribe = (listener: () => void) => {
   };
 };
 
-/** The current time in milliseconds, updated once a second by one timer for the whole page. */
-export const useNow = (): number => useSyncExternalStore(subscribe, () => nowMs);
+/** The last tick is out of date after a correction of the clock, and after a time without listeners. */
+const currentMs = (): number => {
+  if (Math.abs(serverNowMs() - nowMs) > (timer === undefined ? tickMs : 2 * tickMs)) readClocks();
+  return nowMs;
+};
+
+/** The server's time in milliseconds, updated once a second by one timer for the whole page. */
+export const useNow = (): number => useSyncExternalStore(subscribe, currentMs);
+
+/** The age of a time that the browser's own clock gave, such as the time of a read. It includes a sleep of the machine. */
+export const useAgeMs = (browserTimeMs: number): number =>
+  Math.max(0, useSyncExternalStore(subscribe, () => browserNowMs) - browserTimeMs);
 
 const localZoneName = Intl.DateTimeFormat().resolvedOptions().timeZone;
 const selectedZone = storedObservable<TimeZone>('spool-zone', {
