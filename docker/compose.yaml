@@ -18,6 +18,7 @@ services:
       - entrypoint
     command:
       - --innodb-flush-log-at-trx-commit=1
+      - --innodb-log-writer-threads=OFF
       - --innodb-buffer-pool-size=1G
       - --max-connections=300
       - --max-allowed-packet=64M
