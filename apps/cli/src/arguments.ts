@@ -5,6 +5,7 @@ import type { CommandContext } from './context.js';
 import { endedEarly, usageError } from './errors.js';
 import { everyNumber, jsonOf, type KeepsNumber } from './exact-numbers.js';
 import { parseJson } from './input/json.js';
+import { RelativeArgument } from './server-time.js';
 import { escapedJson, formatCounted, formatTime, ProgressBar, type Column } from './terminal.js';
 
 const valueOf = (parsed: ReturnType<typeof durationText.safeParse>): number => {
@@ -28,15 +29,19 @@ export const numberArgument = (text: string): number => {
   return value;
 };
 
-/** Parses a time (ISO 8601, `now`, or a duration from now such as `+10m` or `-1h`) to ISO 8601. */
-export const timeArgument = (text: string): string => {
-  if (text === 'now') return new Date().toISOString();
+const fromNow = (offsetMs: number): RelativeArgument => {
+  if (Number.isNaN(new Date(Date.now() + offsetMs).getTime()))
+    throw new InvalidArgumentError('The time must be between 1970 and 9999.');
+  return new RelativeArgument((nowMs) => new Date(nowMs + offsetMs).toISOString());
+};
+
+/** Parses a time: ISO 8601, `now`, or a duration from now such as `+10m` or `-1h`. The command gets it as ISO 8601. */
+export const timeArgument = (text: string): string | RelativeArgument => {
+  if (text === 'now') return fromNow(0);
   const { sign, length } = /^(?<sign>[+-])(?<length>\w+)$/.exec(text)?.groups ?? {};
   if (length === undefined) return new Date(valueOf(timestampIn.safeParse(text))).toISOString();
   const ms = durationArgument(length);
-  const time = new Date(Date.now() + (sign === '-' ? -ms : ms));
-  if (Number.isNaN(time.getTime())) throw new InvalidArgumentError('The time must be between 1970 and 9999.');
-  return time.toISOString();
+  return fromNow(sign === '-' ? -ms : ms);
 };
 
 /** Collects the values of an option that can be repeated. */

@@ -25,6 +25,7 @@ import {
 import { parsingExactly } from './exact-numbers.js';
 import { readJsonFile } from './input/json.js';
 import { readTextFile } from './input/text.js';
+import { resolveRelative, serverTimeOf } from './server-time.js';
 import { Output, type Terminal } from './terminal.js';
 
 /** The directory of the package, from the sources and from the bundle. */
@@ -194,6 +195,7 @@ export interface CommandContext {
   /** A further client, whose calls pass a middleware. */
   readonly clientWith: (middleware: CallMiddleware) => SpoolClient;
   readonly url: string;
+  readonly serverNowMs: () => Promise<number>;
   readonly output: Output;
   /** Fires on Ctrl-C. */
   readonly signal: AbortSignal;
@@ -260,9 +262,10 @@ export const withContext =
       return next();
     });
     try {
-      const context = { client, clientWith, url, output, signal: terminal.signal };
+      const serverNowMs = serverTimeOf(url, terminal.signal);
+      const context = { client, clientWith, url, serverNowMs, output, signal: terminal.signal };
+      const values = await resolveRelative(command, given.slice(0, -1), serverNowMs);
       // To TypeScript, a slice of a tuple is an array.
-      const values: readonly unknown[] = given.slice(0, -1);
       await run(context, ...(values as Given));
     } catch (error) {
       if (isInvalidPath(error)) throw usageError(error.message);

@@ -16,13 +16,16 @@ const setUpClock = (skewMs: number) => {
 };
 
 describe("The server's clock", () => {
-  it.each([600_000, -600_000])('corrects a skew of %d ms, and gets closer with more responses', async (skewMs) => {
-    const { call, errorMs } = setUpClock(skewMs);
-    await call(70);
-    expect(errorMs()).toBeLessThan(1_000);
-    for (let count = 0; count < 15; count += 1) await call(70);
-    expect(errorMs()).toBeLessThan(140);
-  });
+  it.each([600_000, -600_000])(
+    'corrects a skew of %d ms, and gets closer with more responses',
+    async (skewMs) => {
+      const { call, errorMs } = setUpClock(skewMs);
+      await call(70);
+      expect(errorMs()).toBeLessThan(1_000);
+      for (let count = 0; count < 15; count += 1) await call(70);
+      expect(errorMs()).toBeLessThan(140);
+    },
+  );
 
   it('keeps a right time after a slow, a cached or an undated response', async () => {
     const { call, errorMs } = setUpClock(0);
