@@ -2,9 +2,17 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
+import { signInNew } from '@spool/test-bed/support/callers.js';
 import { enqueue } from '@spool/test-bed/support/picture.js';
 import { rowsOf, setUpConsole } from './support/console.js';
-import { expectCount, expectGone, expectParameter, expectShown, expectValue } from './support/page-checks.js';
+import {
+  expectCount,
+  expectGone,
+  expectNoBarrier,
+  expectParameter,
+  expectShown,
+  expectValue,
+} from './support/page-checks.js';
 
 const markup = '<img src="/x" onerror="window.ran=1">';
 
@@ -18,6 +26,20 @@ const stage = setUpConsole(async ({ client }) => {
 const entries = (page: Page) => rowsOf(page, 'Audit entries');
 
 describe('the audit log', () => {
+  it('is a view of Activity that only an administrator is offered', async () => {
+    const page = await stage.open('/activity');
+    const navigation = page.getByRole('navigation', { name: 'Main' });
+    await page.getByRole('link', { name: 'Audit log' }).click();
+    await expectShown(entries(page).first());
+    await expectNoBarrier(page);
+    expect(await navigation.locator('[aria-current=page]').allInnerTexts()).toEqual(['Activity']);
+    expect(await navigation.innerText()).not.toContain('Audit');
+
+    await stage.open('/activity', await signInNew(stage.spool, { role: 'operator', queues: ['*'] }));
+    await expectShown(page.getByText('created queue').first());
+    await expectGone(page.getByRole('link', { name: 'Audit log' }));
+  });
+
   it('lists the actions with their changes, and is filtered by its address', async () => {
     const page = await stage.open('/audit');
     await expectShown(entries(page).filter({ hasText: 'maxAttempts: 3 → 5' }));

@@ -13,7 +13,7 @@ import {
   IconSettings,
   IconStack2,
 } from '@tabler/icons-react';
-import { Link, useNavigate } from '@tanstack/react-router';
+import { Link, useLocation, useNavigate } from '@tanstack/react-router';
 import { useDeadCount } from '../../api/queues.js';
 import { formatCount } from '../../ui/format.js';
 import { useKeyCommands } from '../../ui/keys.js';
@@ -43,14 +43,16 @@ const groups = [
     items: [
       { to: '/alerts', label: 'Alerts', key: 'l', icon: IconBell },
       { to: '/activity', label: 'Activity', key: 'y', icon: IconActivity },
-      { to: '/audit', label: 'Audit', key: 'a', icon: IconHistory },
       { to: '/settings', label: 'Settings', key: 's', icon: IconSettings },
     ],
   },
 ] as const;
 
-/** The pages of the navigation, in order. The keys `g` and `key` open a page. */
-export const navigationItems = groups.flatMap(({ items }) => [...items]);
+/** The audit log is a view of Activity, and has no entry of its own. */
+const auditLog = { to: '/audit', label: 'Audit log', key: 'a', icon: IconHistory } as const;
+
+/** The pages that the palette offers. The keys `g` and `key` open a page. */
+export const navigationItems = [...groups.flatMap(({ items }) => [...items]), auditLog];
 
 const DeadCount = () => {
   const count = useDeadCount();
@@ -64,30 +66,39 @@ const DeadCount = () => {
 };
 
 /** The main navigation. */
-export const Navigation = ({ onNavigate }: { readonly onNavigate: () => void }) => (
-  <nav aria-label="Main" className="app-nav" id="main-navigation">
-    {groups.map(({ title, items }) => (
-      <div key={title} className="nav-group">
-        {title !== null && (
-          <span className="nav-title" aria-hidden>
-            {title}
-          </span>
-        )}
-        <ul aria-label={title ?? undefined}>
-          {items.map(({ to, label, icon: Icon }) => (
-            <li key={to}>
-              <Link to={to} activeOptions={{ exact: to === '/' }} title={label} onClick={onNavigate}>
-                <Icon size={16} stroke={1.5} aria-hidden />
-                <span className="nav-label">{label}</span>
-                {to === '/dlq' && <DeadCount />}
-              </Link>
-            </li>
-          ))}
-        </ul>
-      </div>
-    ))}
-  </nav>
-);
+export const Navigation = ({ onNavigate }: { readonly onNavigate: () => void }) => {
+  const isInAuditLog = useLocation({ select: ({ pathname }) => pathname === auditLog.to });
+  return (
+    <nav aria-label="Main" className="app-nav" id="main-navigation">
+      {groups.map(({ title, items }) => (
+        <div key={title} className="nav-group">
+          {title !== null && (
+            <span className="nav-title" aria-hidden>
+              {title}
+            </span>
+          )}
+          <ul aria-label={title ?? undefined}>
+            {items.map(({ to, label, icon: Icon }) => (
+              <li key={to}>
+                <Link
+                  to={to}
+                  activeOptions={{ exact: to === '/' }}
+                  aria-current={to === '/activity' && isInAuditLog ? 'page' : undefined}
+                  title={label}
+                  onClick={onNavigate}
+                >
+                  <Icon size={16} stroke={1.5} aria-hidden />
+                  <span className="nav-label">{label}</span>
+                  {to === '/dlq' && <DeadCount />}
+                </Link>
+              </li>
+            ))}
+          </ul>
+        </div>
+      ))}
+    </nav>
+  );
+};
 
 const focusFilter = (): void => {
   document.querySelector<HTMLElement>('[data-filter-bar], .filters [type=search]')?.focus();

@@ -112,7 +112,7 @@ export const ActivityList = ({ queue, initialCount }: ActivityListProps) => {
 };
 
 /** Leads an administrator to the audit log. */
-export const AuditLink = () => useMissingPermission('admin') === null && <Link to="/audit">Whole log</Link>;
+const AuditLink = () => useMissingPermission('admin') === null && <Link to="/audit">Audit log</Link>;
 
 /** What people and programs did to one queue. */
 export const ActivitySection = ({ queue }: { readonly queue: string }) => (

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { readAuditPage, useAudit, type AuditFilter } from '../../api/access.js';
 import { errorOf } from '../../api/client.js';
 import type { LiveList } from '../../api/live/live-list.js';
+import { ActivityViews } from '../../features/activity/activity-views.js';
 import { Actor, auditColumns, Target } from '../../features/activity/audit-columns.js';
 import {
   diffStates,
@@ -162,8 +163,13 @@ export const AuditPage = () => {
   const filterBy = (change: Partial<AuditSearch>) => show({ ...change, open: undefined }, true);
   return (
     <Page
-      title="Audit"
-      aside={issues.length === 0 && <ExportActions filter={filter} />}
+      title="Activity"
+      aside={
+        <>
+          <ActivityViews />
+          {issues.length === 0 && <ExportActions filter={filter} />}
+        </>
+      }
       isFullHeight
       panel={
         open !== undefined && (
