@@ -9,7 +9,7 @@ import {
   failingPayload,
   javaWorker,
   pythonWorker,
-  sampleType,
+  sampleTypeOf,
 } from '@spool/admin/src/pages/overview/sample-workers.ts';
 import { buildTimeoutMs, quickStart, run } from './java/maven.js';
 import { setUpProcesses } from './java/processes.js';
@@ -48,7 +48,10 @@ describe.each([
   it("fail the console's sample task, and complete it after a restart", async () => {
     const client = makeClient();
     await client.queues.put(language, { maxAttempts: 1 });
-    const { id } = await client.tasks.enqueue(language, { type: sampleType, payload: failingPayload });
+    const { id } = await client.tasks.enqueue(language, {
+      type: sampleTypeOf('ship'),
+      payload: failingPayload,
+    });
     await writeFile(`${clone()}/${file}`, sourceOf(spool.url, language));
     const worker = startLastLine(commands);
     await worker.until('the failure', async () => (await client.tasks.get(id)).state === 'DEAD');

@@ -133,6 +133,10 @@ describe('the first steps', () => {
     const restart = async () => {
       await expectText(page, '3 of 4 done');
       await expectShown(page.getByRole('region', { name: 'History' }).getByText('The first try fails.'));
+      for (const name of ['Sample threads', 'History'])
+        await expectShown(
+          page.getByRole('region', { name }).getByText('sample-ship', { exact: true }).last(),
+        );
       await click(page, 'Restart the dead task');
     };
     const [output] = await Promise.all([

@@ -39,8 +39,6 @@ export interface ChipOptions {
   readonly nowMs: number;
   /** A task that keeps a chip of its own. */
   readonly selectedId?: string | undefined;
-  /** Names by task id, in place of the types. */
-  readonly names?: ReadonlyMap<string, string> | undefined;
 }
 
 type Member = ThreadStrip['waiting'][number];
@@ -61,10 +59,9 @@ export const namesOf = (strips: readonly DrawnStrip[]): string[] =>
   strips.flatMap(tasksOf).map(({ type, queue }) => type ?? queue);
 
 /** A queue tells tasks without a type apart only in a thread that has several queues. */
-const namerOf = (strip: DrawnStrip, { names }: ChipOptions) => {
+const namerOf = (strip: DrawnStrip) => {
   const hasQueues = new Set(tasksOf(strip).map(({ queue }) => queue)).size > 1;
-  return ({ id, type, queue }: StripTask): string =>
-    names?.get(id) ?? type ?? (hasQueues ? queue : `#${shortenId(id)}`);
+  return ({ id, type, queue }: StripTask): string => type ?? (hasQueues ? queue : `#${shortenId(id)}`);
 };
 
 const statuses: Partial<Record<StripTask['state'], TaskStatus>> = {
@@ -135,7 +132,7 @@ const merge = (pieces: readonly Piece[], selectedId: string | undefined): Piece[
 export const piecesOf = (strip: DrawnStrip, options: ChipOptions): Pieces => {
   const { nowMs, selectedId } = options;
   const { outside, moreWaiting } = strip;
-  const nameOf = namerOf(strip, options);
+  const nameOf = namerOf(strip);
   const chipOf = (task: Member): Chip =>
     'hidden' in task ? hiddenChip : sideChip(task, nameOf(task), nowMs);
   const ended: Piece[] = strip.ended

@@ -161,12 +161,12 @@ const useReveal = (strip: RefObject<HTMLElement | null>, id: string | undefined)
   }, [strip, id]);
 
 /** A thread as chips in running order: what ended, the task at the front, and what waits. */
-export const Strip = ({ strip, isAligned = false, onSelect, selectedId, names, shorten }: StripProps) => {
+export const Strip = ({ strip, isAligned = false, onSelect, selectedId, shorten }: StripProps) => {
   const frame = useRef<HTMLFieldSetElement>(null);
   const width = usePartWidth(frame, '.strip-waiting', isAligned);
   const frontWidth = usePartWidth(frame, '.strip-front', isAligned);
   const short = useMemo(() => shorten ?? shortenerOf(namesOf([strip])), [shorten, strip]);
-  const { front, ...sides } = piecesOf(strip, { nowMs: useNow(), selectedId, names });
+  const { front, ...sides } = piecesOf(strip, { nowMs: useNow(), selectedId });
   const ended = fit(fitNames(sides.ended, width, short), 'ended', width).toReversed();
   const waiting = fit(fitNames(sides.waiting, width, short), 'waiting', width);
   const ids = [...ended, front, ...waiting].flatMap((piece) => idOf(piece) ?? []);

@@ -130,7 +130,7 @@ export const FirstSteps = ({ progress }: { readonly progress: Progress }) => {
         </output>
         <ActionButton label="Hide" name="Hide the first steps" variant="subtle" onClick={hide} />
       </div>
-      {queue !== undefined && samples.length > 0 && <SampleThreads queue={queue.name} samples={samples} />}
+      {queue !== undefined && samples.length > 0 && <SampleThreads queue={queue.name} />}
       <ol>
         {steps.map((step, index) => {
           const title = (

@@ -74,8 +74,8 @@ export const FirstWorker = ({ queue: { name, push } }: { readonly queue: Queue }
     </Tabs.List>
     <Tabs.Panel value="typescript">
       <WorkerGuide queue={name} worker={typeScriptWorker}>
-        The worker is both TypeScript and JavaScript. A clone of Spool’s repository already contains the
-        client. For your own project, run <code>npm run package</code> in a clone, and install{' '}
+        The worker is plain JavaScript, and the client has types. A clone of Spool’s repository already
+        contains the client. For your own project, run <code>npm run package</code> in a clone, and install{' '}
         <code>dist/packages/spool-*.tgz</code>.
       </WorkerGuide>
     </Tabs.Panel>

@@ -1,5 +1,10 @@
-/** The worker asks only for this type, so it never completes a real task of the queue. */
-export const sampleType = 'hello';
+export const sampleSteps = ['charge', 'pack', 'ship'];
+
+/** The worker asks only for these types, and their prefix keeps it from completing a real task of the queue. */
+export const sampleTypeOf = (step: string): string => `sample-${step}`;
+
+const forEachType = (lineOf: (type: string) => string): string =>
+  sampleSteps.map(sampleTypeOf).map(lineOf).join('\n');
 
 /** The payload at which the worker fails. */
 export const failingPayload = 'ship, but fail once';
@@ -19,19 +24,20 @@ export const typeScriptWorker: SampleWorker = {
   sourceOf: (url, queue) => `import { Worker } from 'spool/client';
 
 let hasFailed = false;
+const run = async ({ id, payload }) => {
+  await new Promise((resolve) => setTimeout(resolve, 2000));
+  if (payload === '${failingPayload}' && !hasFailed) {
+    hasFailed = true;
+    throw new Error('The first try fails.');
+  }
+  console.log(\`Task \${id}: \${payload}\`);
+};
 const worker = new Worker({
   url: '${url}',
   apiKey: process.env.SPOOL_API_KEY,
   queue: '${queue}',
   handlers: {
-    ${sampleType}: async ({ id, payload }) => {
-      await new Promise((resolve) => setTimeout(resolve, 2000));
-      if (payload === '${failingPayload}' && !hasFailed) {
-        hasFailed = true;
-        throw new Error('The first try fails.');
-      }
-      console.log(\`Task \${id}: \${payload}\`);
-    },
+${forEachType((type) => `    '${type}': run,`)}
   },
 });
 process.once('SIGINT', () => worker.stop());
@@ -44,21 +50,25 @@ node worker.mjs
 
 export const javaWorker: SampleWorker = {
   file: 'Worker.java',
-  sourceOf: (url, queue) => `import dev.spool.client.SpoolClient;
+  sourceOf: (url, queue) => `import dev.spool.client.Handler;
+import dev.spool.client.SpoolClient;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 public class Worker {
   public static void main(String[] args) {
     var hasFailed = new AtomicBoolean();
     var spool = SpoolClient.builder().url("${url}").build();
-    spool.worker("${queue}").handle("${sampleType}", Object.class, task -> {
+    Handler<Object> run = task -> {
       Thread.sleep(2000);
       if ("${failingPayload}".equals(task.payload()) && !hasFailed.getAndSet(true)) {
         throw new IllegalStateException("The first try fails.");
       }
       System.out.println("Task " + task.id() + ": " + task.payload());
       return null;
-    }).start();
+    };
+    spool.worker("${queue}")
+${forEachType((type) => `      .handle("${type}", Object.class, run)`)}
+      .start();
   }
 }
 `,
@@ -78,8 +88,8 @@ from spool import Client, Task, Worker
 worker = Worker("${queue}", client=Client("${url}"))
 has_failed = Event()
 
-@worker.handler("${sampleType}")
-def greet(task: Task[object]) -> None:
+${forEachType((type) => `@worker.handler("${type}")`)}
+def run(task: Task[object]) -> None:
     sleep(2)
     if task.payload == "${failingPayload}" and not has_failed.is_set():
         has_failed.set()
