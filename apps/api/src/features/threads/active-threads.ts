@@ -1,19 +1,23 @@
 import { Injectable } from '@nestjs/common';
-import { longWaitMs } from '@spool/thread-engine';
+import { longPauseMs, longWaitMs, stuckOf } from '@spool/thread-engine';
 import { ProblemFactsSource, type ThreadFacts } from '../../core/problem-facts-source.js';
 import { Database } from '../../database/database.js';
-import { groupBy } from '../../shared/collections.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { groupBy, indexBy } from '../../shared/collections.js';
 import { type Freshness, SharedRead } from '../../shared/shared-read.js';
 import { retriesRead } from '../../store/monitoring/blocking-retries.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
-import { listQueues } from '../../store/queues/queues.js';
+import { isLimited, listQueues } from '../../store/queues/queues.js';
 import { readClock } from '../../store/sql/clock.js';
 import {
   readThreadFronts,
   sampleLeasedThreads,
+  sampleParkedThreads,
   sampleReadyThreads,
+  sampleWaitingThreads,
   type ThreadFront,
 } from '../../store/threads/thread-fronts.js';
+import { countHolds } from '../../store/threads/thread-holds.js';
 import { threadKeyOf } from '../../store/threads/threads.js';
 
 export interface ActiveSample {
@@ -22,7 +26,7 @@ export interface ActiveSample {
   readonly facts: ThreadFacts;
   readonly longTaskIds: ReadonlySet<string>;
   readonly threads: readonly ThreadFront[];
-  /** A map from thread key to the queues whose tasks have waited a long time in that thread. */
+  /** A map from thread key to the queues whose tasks are known to be kept waiting in that thread. */
   readonly waitingQueueIds: ReadonlyMap<string, readonly number[]>;
   /** The queues for which the sample was truncated, so that it may be missing running or stuck threads. */
   readonly cut: Readonly<Record<'running' | 'stuck', ReadonlySet<number>>>;
@@ -34,11 +38,46 @@ const keyOf = ({ id, scopeQueueId }: { readonly id: string; readonly scopeQueueI
 export const longTaskIdsOf = ({ leases }: ThreadFacts): ReadonlySet<string> =>
   new Set(leases.map(({ taskId }) => taskId));
 
-const mayHaveMoreStuck = ({ queues, retries }: ThreadFacts, cutReady: ReadonlySet<number>): number[] => {
+/** `oldestReadyAgeMs` leaves out the tasks of paused and limited keys. */
+const hasLongWait = (
+  { oldestReadyAgeMs, overridden, restrictions = [] }: QueueFacts,
+  nowMs: number,
+): boolean =>
+  oldestReadyAgeMs > longWaitMs ||
+  restrictions.some(
+    ({ limitKey, isPause }) =>
+      nowMs - (overridden?.sinceMsByKey.get(limitKey) ?? nowMs) > (isPause ? longPauseMs : longWaitMs),
+  );
+
+const mayHaveMoreStuck = (
+  { queues, retries }: ThreadFacts,
+  cutReady: ReadonlySet<number>,
+  nowMs: number,
+): number[] => {
   const blocked = groupBy(retries, ({ queueId }) => queueId);
-  const isCut = ({ id, oldestReadyAgeMs }: QueueFacts): boolean =>
-    (cutReady.has(id) && oldestReadyAgeMs > longWaitMs) || blocked.get(id)?.length === retriesRead.threads;
+  const isCut = (queue: QueueFacts): boolean =>
+    (cutReady.has(queue.id) && hasLongWait(queue, nowMs)) ||
+    blocked.get(queue.id)?.length === retriesRead.threads;
   return queues.filter(isCut).map(({ id }) => id);
+};
+
+/** Finds the stuck threads that keep the tasks of other queues waiting. No task is read while no thread is stuck. */
+const readStuckElsewhere = async (sql: Sql, { facts, threads, longTaskIds, nowMs }: ActiveSample) => {
+  const isStuck = (thread: ThreadFront): boolean => stuckOf(thread, nowMs) !== null;
+  const stuckIn = new Set([
+    ...(await countHolds(sql)).keys(),
+    ...threads.filter(isStuck).flatMap(({ front }) => front?.queueId ?? []),
+  ]);
+  const affected = facts.queues.filter(
+    ({ id, tasks }) => tasks.waiting > 0 && stuckIn.size > Number(stuckIn.has(id)),
+  );
+  const { found, cutQueueIds } = await sampleWaitingThreads(
+    sql,
+    affected.map(({ id }) => id),
+  );
+  const waits = groupBy(found, ({ key }) => key);
+  const stuck = (await readThreadFronts(sql, waits.keys(), longTaskIds, nowMs)).filter(isStuck);
+  return { stuck, waits, cutQueueIds };
 };
 
 const freshness: Freshness = { factor: 50, leastMs: 250 };
@@ -55,6 +94,7 @@ export class ActiveThreads {
    * Keeping them apart ensures that they are not served once the data is complete.
    */
   private readonly sampleOfIncompleteFacts = new SharedRead<ActiveSample>(freshness);
+  private readonly stuckElsewhere = new SharedRead<Awaited<ReturnType<typeof readStuckElsewhere>>>(freshness);
 
   constructor(
     private readonly database: Database,
@@ -65,6 +105,25 @@ export class ActiveThreads {
     const facts = await this.problems.readPromptly();
     const sample = facts.isComplete ? this.sample : this.sampleOfIncompleteFacts;
     return await sample.read(() => this.readNow(facts));
+  }
+
+  /** The sample for a list of only some queues. A stuck thread belongs to every queue whose tasks wait in it. */
+  async readByQueue(): Promise<ActiveSample> {
+    const sample = await this.read();
+    const { stuck, waits, cutQueueIds } = await this.stuckElsewhere.read(() =>
+      this.database.read((sql) => readStuckElsewhere(sql, sample)),
+    );
+    const waitingQueueIds = new Map(sample.waitingQueueIds);
+    for (const { key } of stuck) {
+      const queueIds = (waits.get(key) ?? []).map(({ queueId }) => queueId);
+      waitingQueueIds.set(key, [...(waitingQueueIds.get(key) ?? []), ...queueIds]);
+    }
+    return {
+      ...sample,
+      threads: [...indexBy([...stuck, ...sample.threads], ({ key }) => key).values()],
+      waitingQueueIds,
+      cut: { ...sample.cut, stuck: new Set([...sample.cut.stuck, ...cutQueueIds]) },
+    };
   }
 
   private readNow(facts: ThreadFacts): Promise<ActiveSample> {
@@ -81,14 +140,21 @@ export class ActiveThreads {
     );
     const idleIds = new Set(idle.map(({ id }) => id));
     return this.database.read(async (sql) => {
-      const allIds = (await listQueues(sql)).map(({ id }) => id);
+      const queues = await listQueues(sql);
+      const allIds = queues.map(({ id }) => id);
       const queueIds = allIds.filter((id) => !idleIds.has(id));
-      const [nowMs, leases, ready] = await Promise.all([
+      const parkingIds = queues
+        .filter((queue) => !idleIds.has(queue.id) && (isLimited(queue) || queue.overridden !== 'none'))
+        .map(({ id }) => id);
+      const [nowMs, leases, ready, parked] = await Promise.all([
         readClock(sql),
         sampleLeasedThreads(sql, queueIds),
         sampleReadyThreads(sql, queueIds),
+        sampleParkedThreads(sql, parkingIds),
       ]);
-      const keys = new Set([...known, ...leases.keys, ...ready.keys]);
+      const sampled = [leases, ready, parked].flatMap(({ found }) => found.map(({ key }) => key));
+      const keys = new Set([...known, ...sampled]);
+      const cutReady = new Set([...ready.cutQueueIds, ...parked.cutQueueIds]);
       return {
         nowMs,
         facts,
@@ -97,7 +163,7 @@ export class ActiveThreads {
         waitingQueueIds: new Map(stalls.map(([key, own]) => [key, own.map(({ queueId }) => queueId)])),
         cut: {
           running: leases.cutQueueIds,
-          stuck: new Set(facts.isComplete ? mayHaveMoreStuck(facts, ready.cutQueueIds) : allIds),
+          stuck: new Set(facts.isComplete ? mayHaveMoreStuck(facts, cutReady, nowMs) : allIds),
         },
       };
     });

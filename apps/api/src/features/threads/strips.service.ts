@@ -10,7 +10,7 @@ import {
 import { ProblemFactsSource } from '../../core/problem-facts-source.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { type Caller, coversQueue } from '../../shared/caller.js';
+import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { indexBy } from '../../shared/collections.js';
 import { Cursors, hexValue, numberValue, timeValue } from '../../shared/cursor.js';
 import { threadNotFound } from '../../shared/spool-error.js';
@@ -184,7 +184,8 @@ export class StripsService {
    */
   async list(query: ThreadStripQuery, caller: Caller, reads: Reads): Promise<ThreadStripPage> {
     const page = this.cursors.page('thread-strips', query, [numberValue, timeValue, hexValue]);
-    const sample = await this.active.read();
+    const isOfAllQueues = query.queue === undefined && coversEveryQueue(caller);
+    const sample = await (isOfAllQueues ? this.active.read() : this.active.readByQueue());
     return await reads.readSnapshot(async (sql) => {
       const [nowMs, queueIds] = await Promise.all([
         readClock(sql),

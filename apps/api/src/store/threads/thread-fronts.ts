@@ -8,7 +8,7 @@ import { batchesWithin, groupBy } from '../../shared/collections.js';
 import { hourMs } from '../../shared/time.js';
 import { finishedState } from '../tasks/finished-tasks.js';
 import { waitStart } from '../monitoring/overdue-members.js';
-import { fromFirstReady } from '../claim/ready-index.js';
+import { fromFirstReady, fromMainLane } from '../claim/ready-index.js';
 import { msOrNull } from '../sql/column-values.js';
 import { keyValues } from '../sql/key-lists.js';
 import { likePrefix, selectEach } from '../sql/statements.js';
@@ -134,20 +134,23 @@ export const readThreadFronts = async (
 };
 
 /**
- * How many rows to sample when looking for threads by lease, by ready task or by id prefix. The first two sizes are
- * divided among the queues, so that more queues do not mean a much slower read.
+ * How many rows to sample when looking for threads by lease, by ready or waiting task, or by id prefix. All sizes but the
+ * last are divided among the queues, so that more queues do not mean a much slower read.
  */
-export const mostSampled = { leases: 2_000, ready: 500, ofPrefix: 200 } as const;
+export const mostSampled = { leases: 2_000, ready: 500, waiting: 1_000, ofPrefix: 200 } as const;
 const fewestOfQueue = 10;
 
 const selectLeased = `(
   SELECT queue_id, slot AS thread_key FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id = ? LIMIT ?)`;
 const selectReady = `(SELECT queue_id, thread_key ${fromFirstReady})`;
+const selectParked = `(
+  SELECT queue_id, thread_key FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND lane > '' LIMIT ?)`;
+const selectWaiting = `(SELECT queue_id, thread_key ${fromMainLane} AND ready_at IS NULL LIMIT ?)`;
 const selectOfPrefix = `
   SELECT thread_key FROM threads FORCE INDEX (threads_by_id) WHERE thread_id LIKE ? ORDER BY thread_id LIMIT ?`;
 
 export interface KeySample {
-  readonly keys: readonly string[];
+  readonly found: readonly { readonly key: string; readonly queueId: number }[];
   /** The queues that reached their sample limit, and so may have more rows. */
   readonly cutQueueIds: ReadonlySet<number>;
 }
@@ -166,7 +169,9 @@ const sampleQueues = async (
   );
   const full = [...groupBy(rows, (row) => row.queue_id)].filter(([, some]) => some.length === share);
   return {
-    keys: rows.flatMap((row) => row.thread_key?.toString('hex') ?? []),
+    found: rows.flatMap(({ thread_key: key, queue_id: queueId }) =>
+      key === null ? [] : { key: key.toString('hex'), queueId },
+    ),
     cutQueueIds: new Set(full.map(([id]) => id)),
   };
 };
@@ -181,6 +186,14 @@ export const sampleLeasedThreads = (sql: Sql, queueIds: readonly number[]): Prom
 /** Samples the threads of each queue's first ready tasks, which are the tasks that have waited longest. */
 export const sampleReadyThreads = (sql: Sql, queueIds: readonly number[]): Promise<KeySample> =>
   sampleQueues(sql, selectReady, queueIds, mostSampled.ready);
+
+/** Samples the threads of the ready tasks that a claim has parked, because their key is paused or at its limit. */
+export const sampleParkedThreads = (sql: Sql, queueIds: readonly number[]): Promise<KeySample> =>
+  sampleQueues(sql, selectParked, queueIds, mostSampled.ready);
+
+/** Samples the threads in which tasks of each queue wait behind another task or a hold. */
+export const sampleWaitingThreads = (sql: Sql, queueIds: readonly number[]): Promise<KeySample> =>
+  sampleQueues(sql, selectWaiting, queueIds, mostSampled.waiting);
 
 export const sampleThreadsOfPrefix = async (sql: Sql, prefix: string): Promise<string[]> =>
   (await sql.rows<KeyRow>(selectOfPrefix, [likePrefix(prefix), mostSampled.ofPrefix])).map(keyOf);

@@ -1,4 +1,5 @@
 import { describe, expect, it, jest } from '@jest/globals';
+import { SpoolClient } from '@spool/client';
 import { heldThreadPage, limits, oneStrip, threadStripPage } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { byHand, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
@@ -240,6 +241,43 @@ describe('A list of strips', () => {
     expect((await list({ prefix, show: 'stuck' })).stuck.count).toBe(7);
   });
 
+  it('counts a held thread in every queue whose tasks wait in it', async () => {
+    const { queue: shipping, threadId } = await makeThread({ onDeath: 'hold' });
+    const [emails, invoices] = [await here.makeQueue(), await here.makeQueue()];
+    for (const queue of [shipping, emails, invoices]) await enqueue(queue, threadId, ['a', 'b']);
+    await failWith(await here.takeOne(shipping), wrapped, { retryable: false });
+
+    for (const queue of [shipping, emails, invoices])
+      expect(await listWhen({ queue, show: 'stuck' }, ({ items }) => items.length > 0)).toMatchObject({
+        items: [{ threadId, stuck: { reason: 'held' }, front: { queue: shipping } }],
+        stuck: { count: 1, isAtLeast: false },
+      });
+  });
+
+  it.each([
+    [3, { count: 3, isAtLeast: false }],
+    [520, { isAtLeast: true }],
+  ])('counts %d threads of a paused key whose tasks a claim has parked', async (length, expected) => {
+    const queue = await here.makeQueue();
+    const client = new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
+    await client.overrides.pause(queue, 'acme', {});
+    const task = { limitKey: 'acme', scheduledAt: ago(2 * hourMs) };
+    await here.enqueueBatch(
+      queue,
+      Array.from({ length }, (_, place) => ({ ...task, threadId: `${queue}-${place}` })),
+    );
+    await backdateEnqueues(spool, queue);
+    await here.enqueue(queue, {});
+    await eventually('the task behind them', async () => (await here.dequeue(queue))[0] ?? null);
+
+    const page = await listWhen(
+      { queue },
+      ({ stuck }) => stuck.count > 0 && stuck.isAtLeast === expected.isAtLeast,
+    );
+    expect(page.stuck).toMatchObject(expected);
+    expect(page.items[0]).toMatchObject({ stuck: { reason: 'paused' }, override: { until: null } });
+  });
+
   it('does not call a thread stuck while it works off an old backlog', async () => {
     const { queue, threadId } = await makeThread();
     await enqueue(queue, threadId, ['a', 'b'], { scheduledAt: ago(hourMs) });
@@ -322,6 +360,10 @@ it('a limited key sees only the tasks of its queues, and no thread in which it h
   expect(seen).toMatchObject({ ended: [], front: { hidden: true }, hold: { reason: '(hidden)' } });
   expect(typesOf(seen.waiting)).toEqual(['hidden', 'mine']);
   expect(JSON.stringify(seen)).not.toMatch(new RegExp(`secret|XOF|${other}`));
+  for (const path of [`/v1/tasks/${seen.waiting[1].id}/explain`, `/v1/threads/${shared}/history`]) {
+    const { status, body } = await limited.call('GET', path);
+    expect([status, JSON.stringify(body).includes('XOF')]).toEqual([200, false]);
+  }
   expect(await strip({ threadId: past }, limited)).toMatchObject({
     ended: [{ type: 'mine' }],
     front: null,
