@@ -25,7 +25,6 @@ const falseWords = [
   'No recent change',
   'No failed attempt',
   'No run of this thread',
-  'No other task is waiting',
   'has no waiting or running task',
   'has no other task',
   'No task of this thread waits or runs',

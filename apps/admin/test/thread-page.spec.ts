@@ -6,6 +6,7 @@ import {
   enqueue,
   makeBusyThread,
   makeDeadTask,
+  makeHeldOrder,
   takeOne,
   type BusyThread,
 } from '@spool/test-bed/support/picture.js';
@@ -19,6 +20,7 @@ import {
   expectShown,
   expectSoundPage,
   expectSteadyPage,
+  expectText,
   picturesOf,
 } from './support/page-checks.js';
 
@@ -47,9 +49,7 @@ describe('a thread', () => {
         `^\\d\\d:\\d\\d:\\d\\d\\.\\d{3}, id ${head} comes before .*, id ${second}: (same time, smaller id|earlier time)\\.$`,
       ),
     );
-    await expectShown(
-      panel(page).getByText(`When task ${story.runningId} finishes, task ${head} runs at once.`),
-    );
+    await expectShown(panel(page).getByText(`When task ${story.runningId} finishes, task ${head} is next.`));
     await expectShown(panel(page).getByText('If it fails, its attempt 2 of 5 is due at about'));
     await expectSoundPage(page, 'Why this task?', picturesOf('thread'));
   });
@@ -201,7 +201,7 @@ describe('a ledger whose task died @slow', () => {
       .filter({ hasText: 'ledger' })
       .getByRole('link', { name: 'Open threads' })
       .click();
-    const held = rowWith(page, 'Held threads', 'deposit died of HTTP_503 The bank answered 503');
+    const held = rowWith(page, 'Held threads', `Task ${dead} died of HTTP_503 The bank answered 503`);
     await expectShown(held);
     await expectSteadyPage(page);
     await held.getByRole('link').click();
@@ -282,5 +282,41 @@ describe('a task that is held', () => {
     expect((await client.tasks.get(first)).history).toMatchObject([{ error: { type: 'TAKEN_BACK' } }]);
     await expect(client.tasks.complete(first, { leaseToken })).rejects.toMatchObject({ code: 'lease_lost' });
     expect((await takeOne(client, 'stuck')).id).toBe(second);
+  });
+});
+
+describe('a thread that spans queues', () => {
+  it('has one Restart, and one name for its error on every page', async () => {
+    const { deadId, waitingId } = await makeHeldOrder(stage.client, 'order-4711');
+    const page = await stage.open(pathOf('order-4711'));
+    await expectCount(rowsOf(page, 'Tasks of the thread'), 2);
+    await expectCount(page.getByRole('button', { name: /^Restart/ }), 1);
+    expect(await panel(page).innerText()).toMatch(/waits until the hold ends\.$/);
+    await expectNoBarrier(page);
+
+    for (const [path, text] of [
+      [`/tasks/${waitingId}`, `its thread is held (task ${deadId} died: HttpError)`],
+      ['/threads?show=held', `Task ${deadId} died of HttpError`],
+      ['/threads?show=stuck&queue=emails', 'HttpError'],
+    ] as const) {
+      await expectText(await stage.open(path), text);
+      expect(await page.getByRole('main').innerText()).not.toContain('CarrierError');
+    }
+  });
+
+  it('says so when another hold or a death comes while the dialog of a hold is open', async () => {
+    await stage.client.queues.put('strict', { onDeath: 'hold' });
+    const item = { threadId: 'order-4712', payload: 1 };
+    await stage.client.tasks.enqueueBatch('strict', [item, item]);
+    const { id, leaseToken } = await takeOne(stage.client, 'strict');
+    const page = await stage.open(pathOf(item.threadId));
+    await page.getByRole('button', { name: 'Hold', exact: true }).click();
+    await page.getByLabel('Reason').fill('A look');
+    await stage.client.threads.hold(item.threadId, { reason: 'An audit' });
+    await expectShown(page.getByRole('button', { name: 'Replace the present hold' }));
+    await stage.client.tasks.fail(id, { leaseToken, error: { message: 'No' }, retryable: false });
+    await page.getByRole('button', { name: 'Hold thread' }).click();
+
+    await expectShown(toast(page, `stays held until somebody restarts, skips or drops task ${id}`));
   });
 });

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { describedEnum } from './descriptions.js';
 import { overrideTerms } from './override.js';
 import { queueName, taskId } from './scalars.js';
-import { taskState, taskPhase, deadTaskGone } from './task.js';
+import { taskState, taskPhase, deadTaskGone, holdRootCause } from './task.js';
 import { timestampOut } from './time.js';
 
 /** The next event that lets a task or a thread run; `taskId` and `at` where they are known. */
@@ -52,6 +52,7 @@ export const cause = z.object({
   until: timestampOut.optional(),
   reason: z.string().optional().describe('Why the thread is on hold.'),
   deadTaskGone,
+  rootCause: holdRootCause,
   limitKey: z.string().optional().describe('Present if the limit or the pause is that of one key.'),
   override: overrideTerms.optional().describe('Present if the key is paused, or if the limit is its own.'),
   suspect: z

@@ -17,7 +17,6 @@ import {
 } from './scalars.js';
 import { booleanText, type TaskQuery } from './task-query.js';
 import { taskSummary, type TaskState } from './task.js';
-import { rootCause } from './traces/root-cause.js';
 import { timestampIn } from './time.js';
 
 /** One part of a filter: `state:dead`, or a word. */
@@ -298,14 +297,9 @@ export type SearchQuery = z.output<typeof searchQuery>;
 export const payloadMatch = z.object({ before: z.string(), text: z.string(), after: z.string() });
 export type PayloadMatch = z.infer<typeof payloadMatch>;
 
-const taskWithCause = z.object({
-  ...taskSummary.shape,
-  rootCause: rootCause.optional().describe('The innermost error in the stack trace of `error`.'),
-});
-
 /** A task that a search has found. */
 export const foundTask = z.object({
-  ...taskWithCause.shape,
+  ...taskSummary.shape,
   payloadMatch: payloadMatch
     .optional()
     .describe(
@@ -332,9 +326,9 @@ export type SuggestedThread = z.infer<typeof suggestedThread>;
 
 /** The task whose id is a text, and the queues and threads that the text may mean, the closest first. */
 export const suggestions = z.object({
-  task: taskWithCause.nullable(),
+  task: taskSummary.nullable(),
   tagged: z
-    .array(taskWithCause)
+    .array(taskSummary)
     .max(limits.suggestions)
     .describe('Tasks that have the text as a tag, or as the value in a tag of the form `name:value`.'),
   queues: z.array(queueName).max(limits.suggestions),

@@ -3,6 +3,7 @@ import { limits } from './limits.js';
 import { pendingOperations } from './pending-operation.js';
 import { joinId, queueName, taskId } from './scalars.js';
 import { timestampOut } from './time.js';
+import { rootCause } from './traces/root-cause.js';
 
 /** A task's state. RESTARTED and FORWARDED tasks have left the DLQ and are kept until their retention ends. */
 export const taskState = z
@@ -158,6 +159,9 @@ export const taskSummary = z.object({
     .describe(
       'The `type` and `message` of the error that the task died of. For a task that has not ended, this is the error of the latest failed attempt.',
     ),
+  rootCause: rootCause
+    .optional()
+    .describe('In a list of tasks, the innermost error in the stack trace of `error`.'),
   lease: z
     .object({
       workerId: z.string().describe('The worker that is running the task.'),
@@ -189,7 +193,7 @@ export type TaskSummary = z.infer<typeof taskSummary>;
 
 /** A task with its payload, and its result after its completion. */
 export const task = z.object({
-  ...taskSummary.shape,
+  ...taskSummary.omit({ rootCause: true }).shape,
   payload: z.unknown().describe('The JSON value that the producer enqueued.'),
   result: z.unknown().optional().describe('The JSON value with which the worker completed the task.'),
 });
@@ -260,3 +264,8 @@ export const taskDetail = z.object({
     ),
 });
 export type TaskDetail = z.infer<typeof taskDetail>;
+
+/** The `reason` of a hold has only the type that the worker reported, which may be that of a wrapper. */
+export const holdRootCause = rootCause
+  .optional()
+  .describe('The innermost error of the dead task that put the thread on hold.');

@@ -6,8 +6,9 @@ import { pageOf, paging } from './paging.js';
 import { route } from './route.js';
 import { queueName, taskId, threadId } from './scalars.js';
 import { nextStep } from './explanation.js';
-import { deadTaskGone, taskAttempt, taskError, taskSummary } from './task.js';
+import { deadTaskGone, holdRootCause, taskAttempt, taskError, taskSummary } from './task.js';
 import { timestampIn, timestampOut } from './time.js';
+import { rootCause } from './traces/root-cause.js';
 
 /** A member in a queue that the caller may not read. */
 export const hiddenMember = z.object({ hidden: z.literal(true) });
@@ -112,6 +113,7 @@ export const threadRun = z.object({
   queue: queueName,
   type: z.string().optional().describe('The type of the task, if it has one.'),
   error: taskError.omit({ stack: true }).optional(),
+  rootCause: rootCause.optional().describe('The innermost error in the stack trace of `error`.'),
   overtook: z
     .object({ taskId, reason: z.enum(['backoff', 'restart', 'scheduled_at']) })
     .optional()
@@ -220,7 +222,12 @@ export const holdResult = z.object({
 export type HoldResult = z.infer<typeof holdResult>;
 
 /** A held thread in a list. Its `size` is 0 while the hold waits for a member. */
-export const heldThread = z.object({ ...threadName, size: z.int(), ...threadHold.shape });
+export const heldThread = z.object({
+  ...threadName,
+  size: z.int(),
+  ...threadHold.shape,
+  rootCause: holdRootCause,
+});
 export type HeldThread = z.infer<typeof heldThread>;
 
 /** A page of held threads, and the number of all that match. */

@@ -187,3 +187,24 @@ export const fillForPicture = async (client: SpoolClient): Promise<void> => {
   await client.tasks.enqueueBatch('thumbnails', images);
   await addLiveTasks(client);
 };
+
+/** An error that is reported as `CarrierError`, and whose root cause is an `HttpError`. */
+export const wrappedError = {
+  type: 'CarrierError',
+  message: 'Could not book',
+  stack:
+    'CarrierError: Could not book\n    at book (/app/ship.js:9:1)\nCaused by: HttpError: 401 Unauthorized\n    at callCarrier (/app/carrier.js:12:3)',
+};
+
+/** Makes a thread that a death in `shipping` holds, and in which a task of `emails` waits. */
+export const makeHeldOrder = async (client: SpoolClient, threadId: string) => {
+  await client.queues.put('shipping', { onDeath: 'hold' });
+  await client.queues.put('emails', {});
+  const deadId = await makeDeadTask(
+    client,
+    'shipping',
+    { threadId, type: 'book-parcel', payload: 1 },
+    wrappedError,
+  );
+  return { deadId, waitingId: await enqueue(client, 'emails', { threadId, type: 'send-mail', payload: 1 }) };
+};

@@ -1,4 +1,4 @@
-import { JsonText, SpoolProblem, type NewTask, type SpoolClient } from '@spool/client';
+import { JsonText, type NewTask, type SpoolClient } from '@spool/client';
 import {
   compileFilter,
   formatFilterPart,
@@ -18,23 +18,6 @@ import { payloadClient } from './payload-client.js';
 export const useTask = (id: string) =>
   useRead(['tasks', 'detail', id], (options) => client.tasks.get(id, options), {
     changes: ['tasks', 'dead-tasks', 'operations'],
-  });
-
-/** Reads a task; null when it is deleted or no longer kept. */
-export const findTask = (id: string, signal: AbortSignal) =>
-  client.tasks.get(id, { signal }).catch((error: unknown) => {
-    if (error instanceof SpoolProblem && error.code === 'task_not_found') return null;
-    throw error;
-  });
-
-/** The failed attempts of a task with their traces. They are read again only for a later attempt. */
-export const useAttemptTraces = (id: string, attempt: number) =>
-  useQuery({
-    queryKey: ['traces', id, attempt],
-    queryFn: async ({ signal }) =>
-      (await findTask(id, signal))?.history.filter(({ error }) => error !== undefined) ?? [],
-    staleTime: Infinity,
-    meta: { isLive: false },
   });
 
 const logEveryMs = 2_000;

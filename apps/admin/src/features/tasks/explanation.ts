@@ -1,4 +1,11 @@
-import type { Cause, Explanation, NextStep, TaskState, TaskSummary } from '@spool/contracts';
+import {
+  withoutPackage,
+  type Cause,
+  type Explanation,
+  type NextStep,
+  type TaskState,
+  type TaskSummary,
+} from '@spool/contracts';
 import { formatRelativeTime } from '../../ui/format.js';
 import { describeAuthor, describeKeyPause } from '../overrides/override-text.js';
 
@@ -49,6 +56,12 @@ export const describeLimit = (
 export const describePause = ({ queue = '', limitKey, override }: Cause): string =>
   override === undefined ? `queue ${queue} is paused` : `key ${describeKeyPause(limitKey, queue, override)}`;
 
+/** The reason of a death's hold has the reported type, but an error goes by its root cause. */
+const describeHold = ({ reason = '', taskId, rootCause }: Cause): string =>
+  taskId === undefined
+    ? reason
+    : `task ${taskId} died${rootCause?.type ? `: ${withoutPackage(rootCause.type)}` : ''}`;
+
 const describeCause = (cause: Cause, context: ExplanationContext): string => {
   const { nowMs } = context;
   if (cause.hidden === true) return 'it is behind a task in a queue that you may not read';
@@ -64,7 +77,7 @@ const describeCause = (cause: Cause, context: ExplanationContext): string => {
         ? 'it waits for its own retry'
         : 'no task overtakes a retry in this thread';
     case 'thread_held':
-      return `its thread is held (${cause.reason ?? ''})`;
+      return `its thread is held (${describeHold(cause)})`;
     case 'in_progress':
       return cause.workerId === undefined
         ? `${taskLabel(cause.taskId)} is in progress`

@@ -42,7 +42,7 @@ export const attemptColumn: Column<TaskSummary> = {
 };
 
 /** The latest error of a task. */
-export const errorColumn: Column<FoundTask> = {
+export const errorColumn: Column<TaskSummary> = {
   name: 'Error',
   cell: ({ error, rootCause }) =>
     error === undefined ? <Dash /> : <ErrorCause inline error={error} rootCause={rootCause} />,

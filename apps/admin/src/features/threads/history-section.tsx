@@ -26,7 +26,7 @@ import { Section } from '../../ui/page/page.js';
 import { IsolatedText, showMarks, UntrustedText } from '../../ui/text/text.js';
 import { AbsoluteTime, useNow, useZone, zoneName } from '../../ui/time/time.js';
 import { TaskLink } from '../addresses/links.js';
-import { AttemptError } from '../tasks/attempt-error.js';
+import { ErrorCause } from '../errors/error-cause.js';
 import { ErrorNotice } from '../reads/query-result.js';
 import {
   buildBars,
@@ -426,7 +426,7 @@ const RunFacts = ({ run, showsError }: { readonly run: ThreadRun; readonly shows
       </span>
       {showsError && error !== undefined && (
         <span className="run-error">
-          <AttemptError taskId={taskId} attempt={attempt} error={error} />
+          <ErrorCause inline error={error} rootCause={run.rootCause} />
         </span>
       )}
     </p>

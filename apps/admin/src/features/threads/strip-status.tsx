@@ -27,7 +27,8 @@ const headlines: Readonly<Record<StuckReason, string>> = {
   held: 'Held',
   retry: 'Blocked',
   'long-run': 'Blocked',
-  paused: 'Paused',
+  // The time is that of the wait, which may have begun before the pause or after it.
+  paused: 'Not started',
   'open-breaker': 'Not started',
   'no-workers': 'Not started',
   'no-worker-for-type': 'Not started',
@@ -78,8 +79,8 @@ const Cause = ({ strip }: StripProps) => {
   const front = frontOf(strip);
   const error = front?.error && <ErrorCause error={front.error} rootCause={rootCause} inline />;
   if (front?.state === 'DEAD') return error;
-  if (hold?.deadTaskId !== undefined && hold.deadTaskGone === true)
-    return `Task ${hold.deadTaskId} died and is gone.`;
+  if (hold?.deadTaskId !== undefined)
+    return `Task ${hold.deadTaskId} died${hold.deadTaskGone === true ? ' and is gone' : ''}.`;
   if (hold !== null) return <IsolatedText text={hold.reason} title={hold.reason} />;
   if (front === null) return strip.front !== null && 'The task is in a queue that you may not read.';
   if (front.phase === 'backoff' && error !== undefined) return error;

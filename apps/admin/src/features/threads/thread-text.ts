@@ -62,7 +62,8 @@ export type VisibleHead = TaskSummary | 'hidden' | null;
 const describeHeadNext = (head: TaskSummary, context: TimeContext): string => {
   if (head.phase === 'paused') return `is next, once queue ${head.queue} is resumed.`;
   const { scheduledAt, attempt, maxAttempts } = head;
-  if (Date.parse(scheduledAt) <= context.nowMs) return `runs at once.`;
+  // A due head may still wait: for a worker, a limit, a breaker or a paused key.
+  if (Date.parse(scheduledAt) <= context.nowMs) return 'is next.';
   const due = `due at ${formatBriefTime(scheduledAt, context)} (${formatRelativeTime(scheduledAt, context.nowMs)})`;
   return attempt === 0
     ? `is next: it is ${due}.`

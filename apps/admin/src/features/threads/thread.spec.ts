@@ -51,7 +51,7 @@ describe('R2: the reason why a member is the head', () => {
 
 describe('the next step of a thread', () => {
   it.each<[TaskSummary | 'hidden' | null, string]>([
-    [taskWith({}), 'When task 4790 finishes, task 4812 runs at once.'],
+    [taskWith({}), 'When task 4790 finishes, task 4812 is next.'],
     [
       taskWith({ scheduledAt: '2026-11-30T10:08:00.000Z' }),
       'When task 4790 finishes, task 4812 is next: it is due at 10:08 (in 5 min).',
@@ -93,7 +93,7 @@ describe('the next step of a thread', () => {
 
   it('R6: names the head when the last attempt fails', () => {
     expect(describeFailure({ outcome: 'dead' }, taskWith({ id: '4790' }), taskWith({}), context)).toBe(
-      'If it fails, it is dead: this is its last attempt of 5. Task 4812 runs at once.',
+      'If it fails, it is dead: this is its last attempt of 5. Task 4812 is next.',
     );
   });
 

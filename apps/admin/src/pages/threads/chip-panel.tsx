@@ -55,12 +55,14 @@ const LeaseFacts = ({ lease }: { readonly lease: Lease }) => {
   );
 };
 
-const IdleReason = ({ head }: { readonly head: TaskSummary }) => {
+/** Why the head is not running, and when it will. Only its explanation knows of limits and breakers. */
+const IdleReason = ({ head, context }: { readonly head: TaskSummary; readonly context: TimeContext }) => {
   const { data, error } = useExplanation(head.id);
-  const nowMs = useNow();
   return (
     <p className="state-line">
-      {data === undefined ? 'No task is running.' : describeIdle(data.causes, head, nowMs)}
+      {data === undefined
+        ? 'No task is running.'
+        : `${describeIdle(data.causes, head, context.nowMs)} ${describeHeadStep(data.next, head, context)}`}
       {data === undefined && error !== null && ` The reason is unknown: ${describeError(error)}`}
     </p>
   );
@@ -124,7 +126,7 @@ interface HeadReasonProps {
 const HeadReason = ({ head, members }: HeadReasonProps) => {
   if (members === null) return <p className="state-line faint">The task after it is not known yet.</p>;
   const other = memberAfterHead(head, members);
-  if (other === null) return <p className="state-line faint">No other task is waiting.</p>;
+  if (other === null) return null;
   if (other === 'hidden')
     return <p className="state-line faint">The task after it is in a queue that you may not read.</p>;
   return (
@@ -136,7 +138,7 @@ const HeadReason = ({ head, members }: HeadReasonProps) => {
 };
 
 const nextSentences = (thread: ThreadView, ageMs: number, context: TimeContext): string[] => {
-  const { inProgress, ifItFails, next } = thread;
+  const { inProgress, ifItFails } = thread;
   const head = thread.head && (visibleTask(thread.head) ?? 'hidden');
   if (thread.hold !== null)
     return [
@@ -144,18 +146,12 @@ const nextSentences = (thread: ThreadView, ageMs: number, context: TimeContext):
         ? 'No task starts until the hold ends.'
         : `Task ${head.id} waits until the hold ends.`,
     ];
-  if (inProgress === null) {
-    if (head === null || head === 'hidden' || next === undefined) return [];
-    return [describeHeadStep(next, head, context)];
-  }
+  if (inProgress === null) return [];
   const running = visibleTask(inProgress);
   const completion = describeCompletion(running?.id ?? null, head, context);
   return running === null || ifItFails === undefined
     ? [completion]
-    : [
-        completion,
-        describeFailure(agedForecast(ifItFails, ageMs), running, head, context),
-      ];
+    : [completion, describeFailure(agedForecast(ifItFails, ageMs), running, head, context)];
 };
 
 /** What is known of a thread while it has a waiting or running task. */
@@ -171,6 +167,7 @@ const WhyHead = ({ live: { view, members } }: { readonly live: LiveThread }) => 
   if (head === null) return null;
   if (view.pinned && view.inProgress === null)
     return <p className="state-line">Task {head.id} stays in front: no task overtakes it.</p>;
+  if (view.size <= (view.inProgress === null ? 1 : 2)) return null;
   const isKnown = !members.isLoading && members.loadError === null;
   return <HeadReason head={head} members={isKnown ? members.rows.map(({ member }) => member) : null} />;
 };
@@ -182,8 +179,11 @@ const NextSteps = ({ live }: { readonly live: LiveThread }) => {
   const idleHead = inProgress === null && hold === null ? head && visibleTask(head) : null;
   return (
     <>
-      {idleHead !== null && <IdleReason head={idleHead} />}
-      <p className="state-line">{nextSentences(live.view, ageMs, context).join(' ')}</p>
+      {idleHead === null ? (
+        <p className="state-line">{nextSentences(live.view, ageMs, context).join(' ')}</p>
+      ) : (
+        <IdleReason head={idleHead} context={context} />
+      )}
       <WhyHead live={live} />
     </>
   );

@@ -5,13 +5,11 @@ import { useKeptTasks, type ThreadKey } from '../../api/threads.js';
 import { queueColumn, taskColumn, TaskLink } from '../../features/addresses/links.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { PartResult } from '../../features/reads/query-result.js';
-import { AttemptError } from '../../features/tasks/attempt-error.js';
-import { attemptColumn, typeColumn } from '../../features/tasks/task-columns.js';
+import { attemptColumn, errorColumn, typeColumn } from '../../features/tasks/task-columns.js';
 import { TaskBadge } from '../../features/tasks/task-status.js';
 import { shortenId } from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
 import { timeColumn, type Column } from '../../ui/tables/data-table.js';
-import { Dash } from '../../ui/text/text.js';
 
 const successorOf = ({ restartedAs, forwardedAs }: TaskSummary) => restartedAs ?? forwardedAs;
 
@@ -42,12 +40,7 @@ const columns: readonly Column<TaskSummary>[] = [
   },
   queueColumn(110),
   { ...typeColumn, width: 130, showsOnPhone: true },
-  {
-    name: 'Error',
-    showsOnPhone: false,
-    cell: ({ id, attempt, error }) =>
-      error === undefined ? <Dash /> : <AttemptError taskId={id} attempt={attempt} error={error} />,
-  },
+  { ...errorColumn, showsOnPhone: false },
   attemptColumn,
   timeColumn('Enqueued', ({ enqueuedAt }) => enqueuedAt, { showsOnPhone: false }),
   timeColumn('Finished', ({ finishedAt }) => finishedAt, { showsOnPhone: false }),

@@ -1,8 +1,8 @@
 import { Group, TextInput } from '@mantine/core';
-import { limits, type ThreadHold, type ThreadStrip } from '@spool/contracts';
+import { limits, type HoldResult, type ThreadHold, type ThreadStrip } from '@spool/contracts';
 import { useState } from 'react';
 import { useMissingPermission } from '../../api/session.js';
-import { useHold, type ThreadKey } from '../../api/threads.js';
+import { useHold, useThread, type ThreadKey } from '../../api/threads.js';
 import { TaskLink } from '../../features/addresses/links.js';
 import { showFailure } from '../../features/changes/toasts.js';
 import { EndHoldAction, SkipGoneAction } from '../../features/task-actions/death-hold.js';
@@ -23,18 +23,31 @@ interface HoldProps extends ThreadProps {
   readonly strip: ThreadStrip;
 }
 
+const showNotHeld = (error: Error) => showFailure('Your hold was not placed', error);
+
+/** The hold of a death stays as it is, although the call succeeds (R23). */
+const reportKeptHold = ({ hold }: HoldResult): void => {
+  if (hold?.deadTaskId !== undefined)
+    showNotHeld(
+      new Error(`The thread stays held until somebody restarts, skips or drops task ${hold.deadTaskId}.`),
+    );
+};
+
 const HoldForm = ({ thread, onClose }: ThreadProps & { readonly onClose: () => void }) => {
   const [reason, setReason] = useState('');
   const [until, setUntil] = useState<TypedTime>('');
   const hold = useHold(thread);
+  // Somebody else may hold the thread while the dialog is open.
+  const present = useThread(thread).data?.hold ?? null;
+  const replaces = hold.isIdle && present !== null && present.deadTaskId === undefined;
   const submit = () =>
     hold.run(
       { reason, until: until ? timeOfField(until) : null },
-      { onSuccess: onClose, notifyFailure: (error) => showFailure('The thread was not held', error) },
+      { onSuccess: onClose, notify: reportKeptHold, notifyFailure: showNotHeld },
     );
   return (
     <DialogForm
-      submitLabel="Hold thread"
+      submitLabel={replaces ? 'Replace the present hold' : 'Hold thread'}
       isBusy={hold.isPending}
       isDisabled={until === null}
       onSubmit={submit}

@@ -18,7 +18,6 @@ import { BelowProblems } from '../../features/problems/subject-problems.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { FactSkeletons, PartResult, PartUnknown, QueryResult } from '../../features/reads/query-result.js';
 import { RestartRowButton } from '../../features/task-actions/task-restart.js';
-import { AttemptError } from '../../features/tasks/attempt-error.js';
 import { TaskBadge } from '../../features/tasks/task-status.js';
 import { HistorySection } from '../../features/threads/history-section.js';
 import { threadTaskRows, type ThreadTaskRow } from '../../features/threads/thread-text.js';
@@ -72,7 +71,10 @@ const leadingColumns: readonly Column<ThreadTaskRow>[] = [
   },
 ];
 
-const columnsOf = (idOfErrorAbove: string | undefined): readonly Column<ThreadTaskRow>[] => [
+const columnsOf = (
+  idOfErrorAbove: string | undefined,
+  holdingId: string | undefined,
+): readonly Column<ThreadTaskRow>[] => [
   ...leadingColumns,
   {
     name: 'Error',
@@ -82,10 +84,8 @@ const columnsOf = (idOfErrorAbove: string | undefined): readonly Column<ThreadTa
       row.task.error !== undefined &&
       (row.task.id === idOfErrorAbove ? (
         <ErrorAbove />
-      ) : row.kind === 'dead' ? (
-        <ErrorCause inline error={row.task.error} rootCause={row.task.rootCause} />
       ) : (
-        <AttemptError taskId={row.task.id} attempt={row.task.attempt} error={row.task.error} />
+        <ErrorCause inline error={row.task.error} rootCause={row.task.rootCause} />
       )),
   },
   {
@@ -110,9 +110,14 @@ const columnsOf = (idOfErrorAbove: string | undefined): readonly Column<ThreadTa
       );
     },
   },
-  actionsColumn(84, (row) => row.kind === 'dead' && <RestartRowButton task={row.task} />, {
-    showsOnPhone: false,
-  }),
+  // The task that holds the thread is restarted in the panel of the hold.
+  actionsColumn(
+    84,
+    (row) => row.kind === 'dead' && row.task.id !== holdingId && <RestartRowButton task={row.task} />,
+    {
+      showsOnPhone: false,
+    },
+  ),
 ];
 
 const keyOfRow = ({ key }: ThreadTaskRow): string => key;
@@ -137,19 +142,20 @@ const ThreadTasks = ({
   // Rounded up: a restart comes after the members that have just arrived.
   const nowMs = Math.ceil(useNow() / updateIntervalMs) * updateIntervalMs;
   const { rows, hasMore } = members;
-  const columns = useMemo(() => columnsOf(idOfErrorAbove), [idOfErrorAbove]);
+  const holdingId = hold?.deadTaskId;
+  const columns = useMemo(() => columnsOf(idOfErrorAbove, holdingId), [idOfErrorAbove, holdingId]);
   const list: LiveList<ThreadTaskRow> = useMemo(
     () => ({
       ...members,
       rows: threadTaskRows(rows, dead ?? [], {
         nowMs,
         isComplete: !hasMore,
-        holdingId: hold?.deadTaskId,
+        holdingId,
         isPinned: pinned,
       }),
       keyOf: keyOfRow,
     }),
-    [members, rows, hasMore, dead, nowMs, hold, pinned],
+    [members, rows, hasMore, dead, nowMs, holdingId, pinned],
   );
   return (
     <Section

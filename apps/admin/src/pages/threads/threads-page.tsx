@@ -1,13 +1,6 @@
 import { Button } from '@mantine/core';
-import {
-  limits,
-  type HeldThread,
-  type ThreadStrip,
-  type ThreadStripPage,
-  type ThreadSummary,
-} from '@spool/contracts';
+import { limits, type HeldThread, type ThreadStripPage, type ThreadSummary } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
-import { useMemo } from 'react';
 import { useHeldThreads, useLargestThreads, useThreadStrips } from '../../api/threads.js';
 import { threadColumn } from '../../features/addresses/links.js';
 import type { ThreadsSearch } from '../../features/addresses/search.js';
@@ -17,7 +10,6 @@ import { QueueFilter } from '../../features/queues/queue-filter.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { ErrorNotice, FactSkeletons, StaleNotice } from '../../features/reads/query-result.js';
 import { StripList } from '../../features/threads/strip-list.js';
-import { holdingTaskOf } from '../../features/threads/strip-status.js';
 import { ThreadMeaning } from '../../features/threads/thread-meaning.js';
 import { formatCount } from '../../ui/format.js';
 import { TextFilter } from '../../ui/forms/filters.js';
@@ -35,27 +27,19 @@ const columns: readonly Column<ThreadSummary>[] = [
   timeColumn('Began', ({ since }) => since),
 ];
 
-interface HoldReasonProps {
-  readonly hold: HeldThread;
-  readonly strips: readonly ThreadStrip[];
-}
-
-/** The reason of a hold names only a task and its error's type. The root cause is in the first page of strips. */
-const HoldReason = ({ hold: { threadId, queue, reason }, strips }: HoldReasonProps) => {
-  const strip = strips.find((one) => one.threadId === threadId && one.queue === queue);
-  const task = strip && holdingTaskOf(strip);
-  if (task?.error === undefined) return <UntrustedText text={reason} />;
+const HoldReason = ({ hold: { reason, deadTaskId, rootCause } }: { readonly hold: HeldThread }) => {
+  if (deadTaskId === undefined) return <UntrustedText text={reason} />;
+  if (rootCause === undefined) return `Task ${deadTaskId} died`;
   return (
     <>
-      <IsolatedText text={task.type ?? task.queue} /> died of{' '}
-      <ErrorCause inline error={task.error} rootCause={strip?.rootCause} />
+      Task {deadTaskId} died of <ErrorCause inline error={rootCause} rootCause={rootCause} />
     </>
   );
 };
 
-const holdColumnsOf = (strips: readonly ThreadStrip[]): readonly Column<HeldThread>[] => [
+const holdColumns: readonly Column<HeldThread>[] = [
   threadColumn(),
-  { name: 'Reason', cell: (hold) => <HoldReason hold={hold} strips={strips} /> },
+  { name: 'Reason', cell: (hold) => <HoldReason hold={hold} /> },
   countColumn('Tasks', ({ size }) => size),
   timeColumn('Hold began', ({ heldAt }) => heldAt),
   { name: 'By', width: 160, showsOnPhone: false, cell: ({ heldBy }) => <IsolatedText text={heldBy} /> },
@@ -85,11 +69,11 @@ const LargestThreads = ({ queue, prefix }: ThreadsSearch) => (
   />
 );
 
-const HeldThreads = ({ queue, strips }: ThreadsSearch & Pick<HoldReasonProps, 'strips'>) => (
+const HeldThreads = ({ queue }: ThreadsSearch) => (
   <LiveTable
     isFullHeight
     label="Held threads"
-    columns={useMemo(() => holdColumnsOf(strips), [strips])}
+    columns={holdColumns}
     list={useHeldThreads(queue)}
     isFiltered={queue !== undefined}
     emptyText="No thread is held. An operator can hold a thread, and a queue can be set to hold a thread when one of its tasks dies."
@@ -167,8 +151,6 @@ const ViewTabs = ({ view, counts, onChange }: ViewTabsProps) => (
   </fieldset>
 );
 
-const noStrips: readonly ThreadStrip[] = [];
-
 const bulkRefusal = (view: View, prefix: string | undefined): string | null => {
   if (view === 'stuck' || view === 'running') return `A bulk change cannot select the ${view} threads.`;
   return view !== 'held' && prefix !== undefined
@@ -183,10 +165,7 @@ export const ThreadsPage = () => {
   const view = viewOf(search);
   const isTable = view === 'held' || view === 'largest';
   // The tabs show the counts of this response also above a table.
-  const filter =
-    view === 'largest'
-      ? { queue, prefix, limit: 1 }
-      : { queue, prefix, show: view === 'held' ? 'stuck' : view, limit: limits.strips };
+  const filter = isTable ? { queue, prefix, limit: 1 } : { queue, prefix, show: view, limit: limits.strips };
   const strips = useThreadStrips(filter);
   const navigate = route.useNavigate();
   const change = (to: ThreadsSearch) =>
@@ -216,7 +195,7 @@ export const ThreadsPage = () => {
           <QueueFilter value={queue} onChange={(value) => change({ queue: value })} />
         </search>
       </div>
-      {view === 'held' && <HeldThreads {...search} strips={strips.data?.pages[0] ?? noStrips} />}
+      {view === 'held' && <HeldThreads {...search} />}
       {view === 'largest' && <LargestThreads {...search} />}
       {!isTable && (
         <Strips

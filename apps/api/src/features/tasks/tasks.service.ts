@@ -46,6 +46,7 @@ import { SpoolError, taskNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAudit, recordAuditOfTasks } from '../../store/access/audit-log.js';
 import { markChanged } from '../../store/events/changes.js';
+import { readCausesOfHolds, readRootCauses } from '../../store/tasks/root-causes.js';
 import { readDeathHolds, readGoneDeadTasks } from '../../store/threads/death-holds.js';
 import { findOperationOfDead, hidePending } from '../../store/operations/pending-operations.js';
 import { readFailedAttempts } from '../../store/tasks/failed-attempts.js';
@@ -107,7 +108,12 @@ export class TasksService {
       };
       const { rows, searchedDownTo, lookedBackTo } = await searchTasks(sql, selection, states);
       const searchedTo = searchedDownTo === null ? null : ([searchedDownTo] as const);
-      return { lookedBackTo, ...page.of(rows, toTaskSummaryResponse, ({ id }) => [id], searchedTo) };
+      const causes = await readRootCauses(sql, rows);
+      const toResponse = (row: TaskRecord) => ({
+        ...toTaskSummaryResponse(row),
+        rootCause: causes.get(row.id),
+      });
+      return { lookedBackTo, ...page.of(rows, toResponse, ({ id }) => [id], searchedTo) };
     });
     return this.pacer.pace(query, search);
   }
@@ -192,7 +198,10 @@ const causesOfHold = async (sql: Sql, thread: ThreadView | null, caller: Caller)
     await visibleQueueIds(sql, caller, undefined),
     await readGoneDeadTasks(sql, [thread.hold]),
   );
-  return [{ code: 'thread_held', reason, taskId: deadTaskId, deadTaskGone, until: until ?? undefined }];
+  const rootCause = (await readCausesOfHolds(sql, [{ deadTaskId }])).get(deadTaskId ?? '');
+  return [
+    { code: 'thread_held', reason, rootCause, taskId: deadTaskId, deadTaskGone, until: until ?? undefined },
+  ];
 };
 
 const causesOfPin = (thread: ThreadView | null): Cause[] =>

@@ -30,6 +30,7 @@ import { SpoolError, threadNotFound, validationFailed } from '../../shared/spool
 import { isoTime } from '../../shared/time.js';
 import { type AuditedAction, recordAudit } from '../../store/access/audit-log.js';
 import { markChanged } from '../../store/events/changes.js';
+import { readCausesOfHolds } from '../../store/tasks/root-causes.js';
 import { readGoneDeadTasks } from '../../store/threads/death-holds.js';
 import { readQueues, threadScopeNamed, threadScopeOf, visibleQueueIds } from '../../store/queues/queues.js';
 import { threadKeysOf } from '../../store/threads/thread-scopes.js';
@@ -112,11 +113,13 @@ export class ThreadHoldsService {
         holds.map(({ scopeQueueId }) => scopeQueueId),
       );
       const goneIds = await readGoneDeadTasks(sql, holds);
+      const causes = await readCausesOfHolds(sql, holds);
       const toResponse = (hold: HoldRecord) => ({
         threadId: hold.threadId,
         queue: scopes.get(hold.scopeQueueId)?.name ?? null,
         size: threads.get(hold.key)?.size ?? 0,
         ...toHoldResponse(hold, null, goneIds),
+        rootCause: causes.get(hold.deadTaskId ?? ''),
       });
       return {
         ...page.of(holds, toResponse, ({ heldAtMs, key, deadTaskId }) =>

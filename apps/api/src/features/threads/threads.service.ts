@@ -4,6 +4,7 @@ import {
   limits,
   type MemberByThreadQuery,
   type Page,
+  type RootCause,
   type Thread,
   type ThreadHistory,
   type ThreadMember,
@@ -19,8 +20,10 @@ import { unlessKeyPaused } from '../../core/limit-causes.js';
 import { toHoldResponse, toNextStepResponse, toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { Cursors, hexValue, idValue, numberValue, timeValue } from '../../shared/cursor.js';
+import { listedCauseOf } from '../../shared/listed-cause.js';
 import { threadNotFound } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
+import { readRootCauses } from '../../store/tasks/root-causes.js';
 import { readGoneDeadTasks } from '../../store/threads/death-holds.js';
 import {
   listQueues,
@@ -123,9 +126,14 @@ export class ThreadsService {
       const byTime = await selectThreadMembers(sql, { threadKey, afterMs, afterId, rows: page.rows + 1 });
       const pinned = thread?.pinned ?? null;
       const others = byTime.filter(({ id }) => id !== pinned?.id);
+      const members = (pinned !== null && page.after === null ? [pinned, ...others] : others).slice(
+        0,
+        page.rows,
+      );
+      const causes = await readRootCauses(sql, members);
       return page.of(
-        (pinned !== null && page.after === null ? [pinned, ...others] : others).slice(0, page.rows),
-        (member) => toMemberResponse(member, caller),
+        members,
+        (member) => toMemberResponse(member, caller, causes.get(member.id)),
         ({ scheduledAtMs, id }) => (id === pinned?.id ? [0, '0'] : [scheduledAtMs, id]),
       );
     });
@@ -191,8 +199,8 @@ const readRelated = async (sql: Sql, threads: readonly ThreadView[]): Promise<Re
   ),
 });
 
-const toMemberResponse = (member: TaskRecord, caller: Caller): ThreadMember =>
-  coversQueue(caller, member.queue) ? toTaskSummaryResponse(member) : { hidden: true };
+const toMemberResponse = (member: TaskRecord, caller: Caller, rootCause?: RootCause): ThreadMember =>
+  coversQueue(caller, member.queue) ? { ...toTaskSummaryResponse(member), rootCause } : { hidden: true };
 
 const toThreadSummaryResponse = (
   thread: ThreadView,
@@ -328,6 +336,8 @@ const toRunResponse = (run: MarkedRun, queues: ReadonlyMap<number, QueueRecord>)
   startedAt: isoTime(run.startedAtMs),
   endedAt: isoTimeOrNull(run.endedAtMs),
   outcome: run.outcome,
-  ...(run.error === null ? {} : { error: run.error }),
+  ...(run.error === null
+    ? {}
+    : { error: run.error, rootCause: listedCauseOf({ ...run.error, stack: run.stack }) }),
   ...(run.overtook === null ? {} : { overtook: run.overtook }),
 });

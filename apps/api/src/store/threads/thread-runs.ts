@@ -20,6 +20,7 @@ export interface ThreadRunRecord {
   readonly endedAtMs: number | null;
   readonly outcome: 'completed' | 'failed' | 'lapsed' | null;
   readonly error: { readonly type: string | null; readonly message: string } | null;
+  readonly stack: string | null;
 }
 
 /** A cursor in a thread's history, which is sorted by end time, newest first. */
@@ -52,6 +53,7 @@ interface RunRow {
   outcome: 'completed' | 'failed' | 'lapsed' | null;
   error_type: string | null;
   error_message: string | null;
+  error_stack?: string | null;
 }
 
 const selectRunning = `
@@ -62,7 +64,7 @@ const selectRunning = `
 
 const selectFailed = `
   SELECT a.task_id, a.queue_id, a.attempt, a.worker_id, a.started_at, a.ended_at,
-    IF(a.lapsed = 1, 'lapsed', 'failed') AS outcome, a.error_type, a.error_message
+    IF(a.lapsed = 1, 'lapsed', 'failed') AS outcome, a.error_type, a.error_message, a.error_stack
   FROM failed_attempts a FORCE INDEX (failed_attempts_by_thread)
   WHERE a.thread_key = ? AND a.ended_at >= ? AND a.ended_at <= ?
     AND (a.ended_at < ? OR a.task_id < ? OR (a.task_id = ? AND a.attempt < ?)) AND a.queue_id IN (?)
@@ -77,6 +79,7 @@ const toRecord = (row: RunRow): ThreadRunRecord => ({
   endedAtMs: msOrNull(row.ended_at),
   outcome: row.outcome,
   error: row.error_message === null ? null : { type: row.error_type, message: row.error_message },
+  stack: row.error_stack ?? null,
 });
 
 /** The running attempt of a thread, or null. */
@@ -117,7 +120,13 @@ const selectRunsOfPart = async (
     rows,
   ]);
   const completed = (await selectCompletions(sql, await readFinishedHours(sql), selection)).map(
-    ({ id, ...run }): ThreadRunRecord => ({ taskId: id, outcome: 'completed', error: null, ...run }),
+    ({ id, ...run }): ThreadRunRecord => ({
+      taskId: id,
+      outcome: 'completed',
+      error: null,
+      stack: null,
+      ...run,
+    }),
   );
   return [...failed.map(toRecord), ...completed];
 };

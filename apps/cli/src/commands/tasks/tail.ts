@@ -105,13 +105,13 @@ const styles: Readonly<Partial<Record<TailEventKind, Style>>> = {
 const kindWidth = Math.max(...tailEventKinds.map(({ length }) => length));
 
 const lineOf = ({ at, what, task }: TailEvent, { columns, terminal }: Output): string => {
-  const { id, queue, threadId, type, lease, error } = task;
+  const { id, queue, threadId, type, lease, error, rootCause = error } = task;
   const parts = [
     `task ${id} of ${queue}`,
     threadId === null ? '' : `thread ${threadId}`,
     type ?? '',
     lease === undefined ? '' : `at ${lease.workerId}`,
-    error === undefined ? '' : formatError(error.type, error.message),
+    rootCause === undefined ? '' : formatError(rootCause.type, rootCause.message),
   ].filter((part) => part !== '');
   const head = `${at.slice(11, 23)}  ${what.padEnd(kindWidth)}  `;
   const rest = escapeText(parts.join(', '));
@@ -175,7 +175,8 @@ const follow = async (
       ),
       readDeaths?.() ?? [],
     ]);
-    const changes = comparison.compare(tasks.items, deaths, new Date().toISOString());
+    const seenAt = new Date(await context.serverNowMs()).toISOString();
+    const changes = comparison.compare(tasks.items, deaths, seenAt);
     if (event.kind === 'ready') output.note('Following. Ctrl-C ends it.');
     for (const change of changes) {
       if (options.only?.includes(change.what) === false) continue;

@@ -30,13 +30,13 @@ import {
   escapedJson,
   escapeText,
   formatCounted,
-  formatError,
   formatTime,
   type Column,
   type ConfirmOptions,
 } from '../../terminal.js';
 import { describeTerms } from '../queues/limit-texts.js';
 import { warnOfSideEffects } from '../operations/side-effects.js';
+import { causeOfAttempt, causeOfTask, describeHold, formatCause } from './error-names.js';
 
 const describeState = (task: Pick<TaskSummary, 'state' | 'phase' | 'reserved' | 'expired'>): string => {
   const { state, phase, reserved, expired } = task;
@@ -53,7 +53,10 @@ export const taskColumns: readonly Column<TaskSummary>[] = [
   { title: 'STATE', value: describeState },
   { title: 'TRIES', value: ({ attempt, maxAttempts }) => `${attempt}/${maxAttempts}` },
   { title: 'SCHEDULED', value: ({ scheduledAt }) => formatTime(scheduledAt) },
-  { title: 'ERROR', value: ({ error }) => error && (error.type ?? errorSummary(error.message)) },
+  {
+    title: 'ERROR',
+    value: ({ error, rootCause = error }) => rootCause && (rootCause.type ?? errorSummary(rootCause.message)),
+  },
 ];
 
 const attemptColumns: readonly Column<TaskAttempt>[] = [
@@ -62,13 +65,16 @@ const attemptColumns: readonly Column<TaskAttempt>[] = [
   { title: 'STARTED', value: ({ startedAt }) => formatTime(startedAt) },
   { title: 'ENDED', value: ({ endedAt }) => formatTime(endedAt) },
   { title: 'OUTCOME', value: ({ outcome }) => outcome ?? 'running' },
-  { title: 'ERROR', value: ({ error }) => error && formatError(error.type, error.message) },
+  { title: 'ERROR', value: (attempt) => formatCause(causeOfAttempt(attempt)) },
 ];
 
 /** Prints a task with its payload and its attempts. */
 export const showTask = async ({ output }: CommandContext, task: TaskDetail): Promise<void> => {
   if (output.isJson) return await output.document(task);
-  const { lease, error } = task;
+  const { lease } = task;
+  const [cause, reported] = [causeOfTask(task), task.error].map(
+    (error) => error && `${error.type ?? ''} ${error.message}`.trim(),
+  );
   await output.details([
     ['task', task.id],
     ['queue', task.queue],
@@ -91,7 +97,8 @@ export const showTask = async ({ output }: CommandContext, task: TaskDetail): Pr
     ['worker', lease?.workerId],
     ['lease until', formatTime(lease?.expiresAt)],
     ['progress', lease?.progress === undefined ? null : escapedJson(lease.progress)],
-    ['error', error && `${error.type ?? ''} ${error.message}`.trim()],
+    ['error', cause],
+    ['reported as', reported === cause ? undefined : reported],
     ['join', task.joinId],
     ['final task of join', task.join?.id],
     ['follows from', task.followsFrom],
@@ -154,7 +161,8 @@ const describePause = ({ queue = '', limitKey, override }: Cause): string =>
 const describeOwnLimit = ({ override }: Cause): string =>
   override === undefined ? '' : ` This is its own limit, set ${describeTerms(override)}.`;
 
-const describeRun = ({ state, causes, next }: Explanation): string => {
+/** Describes when the task of an explanation runs, or the head of its thread. */
+export const describeRun = ({ state, causes, next }: Explanation): string => {
   if (state === 'IN_PROGRESS') return 'now';
   const pauses = causes.filter(({ code }) => code === 'queue_paused');
   if (next.code === 'after_resume' && pauses.length > 0) return describeResume(pauses);
@@ -162,22 +170,26 @@ const describeRun = ({ state, causes, next }: Explanation): string => {
   return waitsAsSuspect ? 'when a worker without a suspect dequeues' : describeNextStep(next);
 };
 
-const describeCause = (cause: Cause): string => {
+/** A cause or a next step may be about the head of the thread, and not about the explained task. */
+const isAboutOther = ({ taskId }: Cause | NextStep, id: string): boolean => (taskId ?? id) !== id;
+
+const describeCause = (cause: Cause, id: string): string => {
   const { code, taskId, workerId, queue, until, hidden, limitKey, holders = [] } = cause;
   const limited = limitKey === undefined ? `The queue ${queue ?? ''}` : `The key ${limitKey}`;
   const named = holders.map((one) => `${one.taskId} at ${one.workerId}`).join(', ');
+  const subject = isAboutOther(cause, id) ? `Task ${taskId}` : 'It';
   if (hidden === true) return 'It waits for a task that you may not see.';
   switch (code) {
     case 'not_due':
-      return `${withTime('It is not due before', until)}.`;
+      return `${subject} ${withTime('is not due before', until)}.`;
     case 'backoff':
-      return `${withTime('It failed and waits until', until)}.`;
+      return `${subject} ${withTime('failed and waits until', until)}.`;
     case 'behind_in_thread':
       return `It waits behind task ${taskId ?? ''} of its thread.`;
     case 'blocking_retry':
       return `Task ${taskId ?? ''} waits for its retry, and no later task of the thread may run first.`;
     case 'thread_held':
-      return `Its thread is held: ${cause.reason ?? ''}.`;
+      return `Its thread is held: ${describeHold({ ...cause, reason: cause.reason ?? '', deadTaskId: taskId })}.`;
     case 'in_progress':
       return `Task ${taskId ?? ''} is in progress at ${workerId ?? ''}${withTime(', leased until', until)}.`;
     case 'queue_paused':
@@ -380,12 +392,15 @@ const addReadCommands = (tasks: Command): void => {
     withContext(async ({ client, output }, id: string) => {
       const explanation = await client.tasks.explain(id);
       if (output.isJson) return await output.document(explanation);
-      const { state, phase, causes } = explanation;
+      const { state, phase, causes, next } = explanation;
+      const isOfHead = next.code !== 'after_task' && isAboutOther(next, id);
       await output.details([
         ['task', id],
         ['state', phase === null ? state : `${state}, ${phase}`],
-        ...causes.map((cause, index) => [index === 0 ? 'because' : 'since', describeCause(cause)] as const),
-        ['it runs', describeRun(explanation)],
+        ...causes.map(
+          (cause, index) => [index === 0 ? 'because' : 'since', describeCause(cause, id)] as const,
+        ),
+        ['it runs', `${isOfHead ? `after task ${next.taskId}, which runs ` : ''}${describeRun(explanation)}`],
       ]);
     }),
   );

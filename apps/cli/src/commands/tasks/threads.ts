@@ -1,7 +1,7 @@
 import {
-  errorSummary,
   type FailureForecast,
   type HeldThread,
+  type NextStep,
   type Resolution,
   resolution,
   type ThreadMember,
@@ -10,10 +10,11 @@ import {
 } from '@spool/contracts';
 import { Argument, Option, type Command } from 'commander';
 import { listCommand, printList, subcommand, timeArgument, type PagingOptions } from '../../arguments.js';
-import { withContext } from '../../context.js';
+import { withContext, type CommandContext } from '../../context.js';
 import { formatTime, type Column } from '../../terminal.js';
 import { ifReadable, warnOfSideEffects } from '../operations/side-effects.js';
-import { describeNextStep, taskColumns } from './tasks.js';
+import { describeHold, formatCause } from './error-names.js';
+import { describeNextStep, describeRun, taskColumns } from './tasks.js';
 
 interface ScopeOptions {
   readonly queue?: string;
@@ -61,7 +62,7 @@ const runColumns: readonly Column<ThreadRun>[] = [
   { title: 'TRY', value: ({ attempt }) => attempt, align: 'right' },
   { title: 'WORKER', value: ({ workerId }) => workerId },
   { title: 'OUTCOME', value: ({ outcome }) => outcome ?? 'running' },
-  { title: 'ERROR', value: ({ error }) => error && errorSummary(error.message) },
+  { title: 'ERROR', value: ({ error, rootCause }) => formatCause(rootCause ?? error) },
   { title: 'PASSED', value: describeOvertake },
 ];
 
@@ -72,7 +73,7 @@ const holdColumns: readonly Column<HeldThread>[] = [
   { title: 'HELD', value: ({ heldAt }) => formatTime(heldAt) },
   { title: 'BY', value: ({ heldBy }) => heldBy },
   { title: 'UNTIL', value: ({ until }) => formatTime(until) },
-  { title: 'REASON', value: ({ reason }) => reason },
+  { title: 'REASON', value: describeHold },
 ];
 
 const describeForecast = (forecast: FailureForecast): string =>
@@ -119,6 +120,39 @@ interface HoldOptions extends ScopeOptions {
   readonly until?: string;
 }
 
+/** The holds of a thread id, with their root causes. Each queue with threads of its own may have one. */
+const readHolds = async ({ client }: CommandContext, threadId: string): Promise<HeldThread[]> =>
+  (await ifReadable(client.threads.holds({ threadId })))?.items ?? [];
+
+const holdThread = async (context: CommandContext, id: string, options: HoldOptions): Promise<void> => {
+  const { client, output } = context;
+  const earlier = await readHolds(context, id);
+  const held = await client.threads.hold(id, options);
+  const { deadTaskId, until = null } = held.hold ?? {};
+  if (deadTaskId !== undefined)
+    return await output.result(
+      held,
+      `Nothing changed: ${id} stays held until you resolve its dead task ${deadTaskId}.`,
+    );
+  await output.result(
+    held,
+    `${id} is held${until === null ? '' : ` until ${formatTime(until)}`}: ${options.reason}`,
+  );
+  const replaced = earlier.find(({ queue }) => queue === held.queue);
+  if (replaced === undefined || replaced.until === until) return;
+  const end = replaced.until === null ? 'without an end' : `until ${formatTime(replaced.until)}`;
+  output.note(`This replaces a hold ${end}, by ${replaced.heldBy}: ${replaced.reason}`);
+};
+
+/** Only the explanation of a ready head knows of the limits and the breaker that keep it waiting. */
+const describeHeadRun = async ({ client }: CommandContext, next: NextStep): Promise<string> => {
+  const explanation =
+    next.code === 'ready' && next.taskId !== undefined
+      ? await ifReadable(client.tasks.explain(next.taskId))
+      : null;
+  return explanation?.state === 'ENQUEUED' ? describeRun(explanation) : describeNextStep(next);
+};
+
 const addHoldCommands = (threads: Command): void => {
   listCommand(threads, 'held', 'List held threads')
     .option('-q, --queue <queue>', 'only in this queue')
@@ -139,12 +173,7 @@ const addHoldCommands = (threads: Command): void => {
   )
     .requiredOption('--reason <text>', 'the reason, which everybody can read')
     .option('--until <time>', 'the time at which the hold ends automatically, such as +1h', timeArgument)
-    .action(
-      withContext(async ({ client, output }, id: string, options: HoldOptions) => {
-        const held = await client.threads.hold(id, options);
-        await output.result(held, `${id} is held: ${held.hold?.reason ?? ''}`);
-      }),
-    );
+    .action(withContext(holdThread));
   withScopeOption(subcommand(threads, 'release <id>', 'End the hold of a thread')).action(
     withContext(async ({ client, output }, id: string, options: ScopeOptions) =>
       output.result(await client.threads.release(id, options), `${id} is released.`),
@@ -189,19 +218,22 @@ export const addThreads = (program: Command): void => {
   withScopeOption(
     subcommand(threads, 'show <id>', 'Show a thread with its running task and its next task'),
   ).action(
-    withContext(async ({ client, output }, id: string, { queue }: ScopeOptions) => {
+    withContext(async (context, id: string, { queue }: ScopeOptions) => {
+      const { client, output } = context;
       const thread = await client.threads.get(id, { queue });
       if (output.isJson) return await output.document(thread);
+      const holds = thread.hold?.deadTaskId === undefined ? [] : await readHolds(context, id);
+      const hold = holds.find((one) => one.queue === thread.queue) ?? thread.hold;
       await output.details([
         ['thread', thread.threadId],
         ['of queue', thread.queue],
         ['members', thread.size],
         ['since', formatTime(thread.since)],
-        ['held', thread.hold?.reason],
+        ['held', hold && describeHold(hold)],
         ['in progress', describeMember(thread.inProgress)],
         ['if it fails', thread.ifItFails && describeForecast(thread.ifItFails)],
         ['head', describeMember(thread.head)],
-        ['the head runs', thread.next && describeNextStep(thread.next)],
+        ['the head runs', thread.next && (await describeHeadRun(context, thread.next))],
         ['dead', thread.deadCount],
       ]);
     }),

@@ -1,0 +1,32 @@
+/** An error goes by its root cause, as in the console. The type that a worker reports may be that of a wrapper. */
+import {
+  parseTrace,
+  rootCauseOf,
+  type HeldThread,
+  type RootCause,
+  type TaskAttempt,
+  type TaskDetail,
+} from '@spool/contracts';
+import { formatError } from '../../terminal.js';
+
+export const causeOfAttempt = ({ error }: TaskAttempt): RootCause | undefined =>
+  error && rootCauseOf(error, parseTrace(error.stack ?? '').chains[0]);
+
+export const causeOfTask = ({ error, history }: TaskDetail): RootCause | undefined => {
+  const failed = history.findLast((attempt) => attempt.error !== undefined);
+  // A task that expired died of another error than its last attempt.
+  return failed !== undefined && failed.error?.type === error?.type ? causeOfAttempt(failed) : error;
+};
+
+export const formatCause = (cause: RootCause | undefined): string | undefined =>
+  cause && formatError(cause.type, cause.message);
+
+/** Why a thread is held. */
+export const describeHold = ({
+  reason,
+  deadTaskId,
+  rootCause,
+}: Pick<HeldThread, 'reason' | 'deadTaskId' | 'rootCause'>): string =>
+  deadTaskId === undefined || rootCause === undefined
+    ? reason
+    : `task ${deadTaskId} died${rootCause.type === null ? '' : `: ${rootCause.type}`}`;

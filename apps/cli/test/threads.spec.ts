@@ -1,0 +1,66 @@
+import { describe, expect, it } from '@jest/globals';
+import { SpoolClient } from '@spool/client';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { enqueue, makeHeldOrder, takeOne, wrappedError } from '@spool/test-bed/support/picture.js';
+import { setUpSpool } from '@spool/test-bed/support/spool.js';
+import { commandLineOf } from './support/command-line.js';
+
+const spool = setUpSpool({ atEnd: expectConsistent });
+const cli = commandLineOf(spool);
+const makeClient = () => new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
+const run = (command: string) => cli.run(command.split(' '));
+const printed = async (command: string): Promise<string> => (await run(command)).stdout;
+
+describe('The command line: threads', () => {
+  it('names an error by its root cause, while JSON keeps the reported type', async () => {
+    const client = makeClient();
+    const { deadId, waitingId } = await makeHeldOrder(client, 'order-1');
+    const id = await enqueue(client, 'emails', { threadId: 'retried', payload: 1 });
+    const { leaseToken } = await takeOne(client, 'emails');
+    await client.tasks.fail(id, { leaseToken, error: wrappedError, retryAfterMs: 3_600_000 });
+
+    for (const command of [
+      'thread show order-1',
+      'threads held',
+      'threads history order-1',
+      'threads members retried',
+      `tasks explain ${waitingId}`,
+      'tasks -q shipping',
+      'tasks -q emails',
+    ])
+      expect([command, (await printed(command)).match(/\w+Error/g)]).toEqual([command, ['HttpError']]);
+    expect(await printed(`tasks show ${deadId}`)).toMatch(
+      /error +HttpError.*\nreported as +CarrierError.*failed +HttpError/s,
+    );
+    expect(await cli.json('threads', 'held')).toMatchObject({
+      items: [{ reason: `task ${deadId} died: CarrierError` }],
+    });
+  });
+
+  it('says when a hold changes nothing, and which end it replaces', async () => {
+    const { deadId } = await makeHeldOrder(makeClient(), 'order-2');
+    expect(await run('thread hold order-2 --reason look --until +15m')).toMatchObject({
+      code: 0,
+      stdout: `Nothing changed: order-2 stays held until you resolve its dead task ${deadId}.\n`,
+    });
+    await run('thread hold order-3 --reason audit');
+    expect(await run('thread hold order-3 --reason look --until +15m')).toMatchObject({
+      stdout: expect.stringMatching(/^order-3 is held until .*: look/),
+      stderr: expect.stringMatching(/replaces a hold without an end, by .*: audit/),
+    });
+  });
+
+  it('names the limit that keeps the head waiting, and tells the head from the task behind it', async () => {
+    const client = makeClient();
+    await client.queues.put('narrow', { limits: { maxInProgress: 1 } });
+    await enqueue(client, 'narrow', { payload: 1 });
+    await takeOne(client, 'narrow');
+    const item = { threadId: 'order-4', payload: 1 };
+    const [head, behind] = [await enqueue(client, 'narrow', item), await enqueue(client, 'narrow', item)];
+
+    expect(await printed('thread show order-4')).toMatch(/the head runs +when a slot is free/);
+    expect(await printed(`tasks explain ${behind}`)).toContain(
+      `after task ${head}, which runs when a slot is free`,
+    );
+  });
+});
