@@ -297,6 +297,7 @@ describe('a thread that spans queues', () => {
     for (const [path, text] of [
       [`/tasks/${waitingId}`, `its thread is held (task ${deadId} died: HttpError)`],
       ['/threads?show=held', `Task ${deadId} died of HttpError`],
+      ['/threads?show=held&queue=emails', 'another queue holds are under Stuck'],
       ['/threads?show=stuck&queue=emails', 'HttpError'],
     ] as const) {
       await expectText(await stage.open(path), text);

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { isoTime } from '../ui/format.js';
+import { serverNowMs } from '../ui/time/clock.js';
 import { client } from './client.js';
 import { isUnreachable, pollIntervalMs } from './live/live-updates.js';
 
@@ -11,7 +12,7 @@ export type StatisticsSpan =
 const queryOf = (span: StatisticsSpan) =>
   span.kind === 'fixed'
     ? { from: isoTime(span.fromMs), to: isoTime(span.toMs) }
-    : { from: isoTime(Date.now() - span.spanMs), step: `${span.stepMs / 1_000}s` };
+    : { from: isoTime(serverNowMs() - span.spanMs), step: `${span.stepMs / 1_000}s` };
 
 /** Time passes without an event, and other replicas write their counts up to five seconds late. */
 const pollsPerStep = 6;

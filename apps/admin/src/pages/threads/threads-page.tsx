@@ -75,8 +75,11 @@ const HeldThreads = ({ queue }: ThreadsSearch) => (
     label="Held threads"
     columns={holdColumns}
     list={useHeldThreads(queue)}
-    isFiltered={queue !== undefined}
-    emptyText="No thread is held. An operator can hold a thread, and a queue can be set to hold a thread when one of its tasks dies."
+    emptyText={
+      queue === undefined
+        ? 'No thread is held. An operator can hold a thread, and a queue can be set to hold a thread when one of its tasks dies.'
+        : `No hold belongs to ${queue}. Threads that another queue holds are under Stuck.`
+    }
     onOpen={useOpenThread()}
   />
 );
