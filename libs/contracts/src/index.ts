@@ -18,6 +18,7 @@ export * from './monitoring.js';
 export * from './new-task.js';
 export * from './operation.js';
 export * from './operator.js';
+export * from './other-dead-text.js';
 export * from './override.js';
 export * from './paging.js';
 export * from './pending-operation.js';

@@ -290,6 +290,12 @@ export const operation = z.object({
     .describe(
       'For `restart` and `retry`: what has become of the tasks by now, also through later restarts. The counts add up to `total`. Only reads have this field, and a list leaves it out where over 100 tasks would have to be followed.',
     ),
+  firstError: rootCause
+    .pick({ type: true, message: true })
+    .optional()
+    .describe(
+      'Only in a list, for `restart` and `retry`: the root cause of the first task, while that task is kept.',
+    ),
   undo: z.enum(['running', 'completed']).nullable(),
   ratePerSecond: z.int().nullable(),
   canary: z.int().nullable(),
@@ -410,6 +416,37 @@ export const operationGroupRequest = z
   });
 export type OperationGroupRequest = z.output<typeof operationGroupRequest>;
 
+/** An error group in a preview, with the error of one of its selected tasks. */
+export const previewedGroup = z.object({
+  group: z.string(),
+  queue: queueName,
+  count: count.describe('How many of its tasks the operation would change.'),
+  errorType: z.string().nullable(),
+  message: z.string().describe('Empty for a caller without the permission `read`.'),
+  rootCause: rootCause.optional(),
+});
+export type PreviewedGroup = z.infer<typeof previewedGroup>;
+
+/** The dead tasks that are like those of a restart, but are not among them. */
+export const otherDeadTasks = z.object({
+  matchedBy: describedEnum(
+    'Which dead tasks count, besides those that hold a thread of the first 10,000 tasks of the restart.',
+    {
+      filter:
+        'Those that match the filter without its `to`, and those that hold a thread with one of the same errors.',
+      errors: 'All with one of the same errors, because the filter has `ids` or `q`.',
+    },
+  ),
+  count,
+  heldThreads: count.describe('How many threads these tasks hold.'),
+  inOperations: count.describe('Further such tasks, which an unfinished operation has selected.'),
+  isLowerBound: z.boolean().describe('True if there were too many tasks to check them all.'),
+  ids: z.array(taskId).describe('The ids of up to 1,000 of the tasks.'),
+  oldestDiedAt: timestampOut.nullable(),
+  groups: z.array(previewedGroup),
+});
+export type OtherDeadTasks = z.infer<typeof otherDeadTasks>;
+
 /** An operation with its failures by code, and the repeated failures by error, largest first. */
 export const operationDetail = z.object({
   ...operation.shape,
@@ -419,6 +456,11 @@ export const operationDetail = z.object({
     .array(taskId)
     .optional()
     .describe('The present ids of the first 1,000 tasks of `current.dead`, in the order of the operation.'),
+  otherDead: otherDeadTasks
+    .optional()
+    .describe(
+      'For an ended or paused `restart` or `retry`: similar tasks that are dead now, such as those that died after its preview. Absent if `current.unchecked` is above 0.',
+    ),
   pausedKeys: z
     .array(z.object({ queue: queueName, limitKey: z.string(), override: overrideTerms }))
     .optional()
@@ -517,17 +559,6 @@ export const previewedThread = z.object({
     ),
 });
 export type PreviewedThread = z.infer<typeof previewedThread>;
-
-/** An error group in a preview, with the error of one of its selected tasks. */
-export const previewedGroup = z.object({
-  group: z.string(),
-  queue: queueName,
-  count: count.describe('How many of its tasks the operation would change.'),
-  errorType: z.string().nullable(),
-  message: z.string().describe('Empty for a caller without the permission `read`.'),
-  rootCause: rootCause.optional(),
-});
-export type PreviewedGroup = z.infer<typeof previewedGroup>;
 
 /** Why a subject would be left out: another operation has the dead task, or a release would skip a death. */
 export const ineligibility = z.object({

@@ -76,7 +76,7 @@ import {
   withSearchedIds,
 } from './operation-selection.js';
 import { awaitsEnds, snapshotOf, usedUntilUsFrom } from './operation-steps.js';
-import { withCurrentCounts, withResult } from './restart-results.js';
+import { withCurrentCounts, withFirstErrors, withResult } from './restart-results.js';
 
 const maxRepeatedFailures = 50;
 
@@ -119,7 +119,7 @@ export class OperationsService {
       if (query.queue !== undefined) await visibleQueueIds(sql, caller, query.queue);
       const { queuePatterns } = caller;
       const records = await selectOperations(sql, { ...query, queuePatterns, belowId, rows });
-      const operations = await toOperationResponses(sql, records, caller);
+      const operations = await withFirstErrors(sql, await toOperationResponses(sql, records, caller));
       return page.of(
         await Promise.all(operations.map((operation) => withCurrentCounts(sql, operation))),
         (operation) => operation,

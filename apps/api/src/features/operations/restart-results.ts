@@ -16,15 +16,17 @@ import { toTermsResponse } from '../../core/limit-causes.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { listedMessage } from '../../shared/attempt-summary.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
-import { groupBy, indexBy } from '../../shared/collections.js';
+import { groupBy, idsOf, indexBy } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
+import { readDeathCauses } from '../../store/dead-tasks/death-errors.js';
 import { readRestrictionsOfTasks } from '../../store/monitoring/overridden-tasks.js';
 import { type LatestRestart, readLatestRestarts } from '../../store/operations/latest-restarts.js';
-import { type BriefTask, readBriefTasks } from '../../store/operations/operation-tasks.js';
+import { type BriefTask, readBriefTasks, readFirstTaskIds } from '../../store/operations/operation-tasks.js';
 import { readRootCauses } from '../../store/tasks/root-causes.js';
 import { listQueues } from '../../store/queues/queues.js';
 import { selectLiveTasks, type TaskRecord } from '../../store/tasks/task-views.js';
 import { awaitsEnds } from './operation-steps.js';
+import { findOtherDead } from './other-dead.js';
 
 type FollowedTask = BriefTask & { readonly latest: LatestRestart };
 
@@ -98,6 +100,18 @@ export const withCurrentCounts = async (sql: Sql, operation: Operation): Promise
   const count = leftBehind(operation).reduce((sum, [, tasks]) => sum + tasks, 0);
   if (!awaitsEnds(operation) || count > maxFollowedInList) return operation;
   return { ...operation, current: currentOf(operation, await followTasks(sql, operation)) };
+};
+
+/** Adds the error of its first task to each restart in a list. */
+export const withFirstErrors = async (sql: Sql, operations: readonly Operation[]): Promise<Operation[]> => {
+  const taskIds = await readFirstTaskIds(sql, idsOf(operations.filter(awaitsEnds)));
+  const errors = await readDeathCauses(sql, [...new Set(taskIds.values())]);
+  return operations.map((operation) => {
+    const error = errors.get(taskIds.get(operation.id) ?? '');
+    if (error === undefined) return operation;
+    const { type, message } = error.rootCause ?? error;
+    return { ...operation, firstError: { type, message: listedMessage(message) } };
+  });
 };
 
 /** Returns the paused limit keys that keep some of these tasks from starting. */
@@ -185,9 +199,15 @@ export const withResult = async (
   if (!awaitsEnds(operation)) return operation;
   const followed = await followTasks(sql, operation);
   const dead = followed.filter(({ latest }) => latest.state === 'dead');
+  const current = currentOf(operation, followed);
+  const isAtRest = hasEnded(operation) ? operation.undo !== 'running' : operation.state === 'paused';
+  const ownIds = new Set(followed.map(({ latest }) => latest.id));
   return {
     ...operation,
-    current: currentOf(operation, followed),
+    current,
+    // A task that was not looked up could not be told from the others.
+    otherDead:
+      isAtRest && current.unchecked === 0 ? await findOtherDead(sql, operation, ownIds, caller) : undefined,
     groups: operation.groups && withCurrentGroups(operation, operation.groups, followed),
     deadIds: dead.slice(0, limits.batchItems).map(({ latest }) => latest.id),
     ...(await findDelays(sql, operation, followed, caller)),

@@ -300,6 +300,22 @@ export const readBriefTasks = async (
   return rows.map((row) => ({ outcome, ...row }));
 };
 
+const selectFirst = `
+  SELECT /* any order */ operation_id, task_id FROM operation_tasks FORCE INDEX (PRIMARY)
+  WHERE operation_id IN (?) AND place = 1`;
+
+/** Returns a map from operation id to the id of the operation's first task. */
+export const readFirstTaskIds = async (
+  sql: Sql,
+  operationIds: readonly string[],
+): Promise<Map<string, string>> => {
+  if (operationIds.length === 0) return new Map();
+  const rows = await sql.rows<{ operation_id: string; task_id: string }>(selectFirst, [
+    operationIds.map(BigInt),
+  ]);
+  return new Map(rows.map((row) => [row.operation_id, row.task_id]));
+};
+
 const selectAtPlaces = `
   SELECT ${columns} FROM operation_tasks o FORCE INDEX (PRIMARY)
   WHERE o.operation_id = ? AND o.place IN (?) ORDER BY o.place`;

@@ -1,0 +1,35 @@
+/** The words for the dead tasks that a restart did not cover. The console and the command line share them. */
+import type { OperationDetail, OtherDeadTasks } from './operation.js';
+
+const counted = (count: number, one: string, several: string): string =>
+  `${count.toLocaleString('en')} ${count === 1 ? one : several}`;
+
+/** Says how many similar tasks are dead, and how many threads they hold. */
+export const describeOtherDead = ({
+  count,
+  heldThreads,
+  isLowerBound,
+}: Pick<OtherDeadTasks, 'count' | 'heldThreads' | 'isLowerBound'>): string => {
+  const threads = `${isLowerBound ? 'at least ' : ''}${counted(heldThreads, 'thread', 'threads')}`;
+  const holding = heldThreads === 0 ? '' : `, and ${count === 1 ? 'holds' : 'hold'} ${threads}`;
+  return `${isLowerBound ? 'At least ' : ''}${counted(count, 'similar task is', 'similar tasks are')} still dead${holding}.`;
+};
+
+/** Says why an ended restart cannot offer every similar dead task. Null if it can. */
+export const describeUnoffered = ({ otherDead, finishedAt }: OperationDetail): string | null => {
+  if (otherDead === undefined || finishedAt === null) return null;
+  const { count, inOperations, isLowerBound } = otherDead;
+  if (inOperations > 0)
+    return `${isLowerBound ? 'At least ' : ''}${counted(inOperations, 'similar dead task waits', 'similar dead tasks wait')} in another operation.`;
+  return isLowerBound && count === 0 ? 'Similar tasks may still be dead: there are too many to check.' : null;
+};
+
+/** Says that a restart has left nothing to do, and how far that was checked. Null unless it is certain. */
+export const describeAllClear = ({ otherDead, current }: OperationDetail): string | null => {
+  if (otherDead === undefined || current === undefined || otherDead.isLowerBound) return null;
+  if (current.waiting + current.dead + current.pending + otherDead.count + otherDead.inOperations > 0)
+    return null;
+  return otherDead.matchedBy === 'errors'
+    ? 'No task of the same queue and error is dead.'
+    : 'No dead task matches the filter now.';
+};
