@@ -107,6 +107,27 @@ describe('The command line: overrides', () => {
     });
   });
 
+  it.each([[['pause']], [['limit', '--max-in-progress', '1']]])(
+    'says how to restore the end that %j removed',
+    async (command) => {
+      const given = [...command, await tasks.makeQueue(), 'acme'];
+      const { stdout } = await overrides(...given, '--for', '1h');
+      const [, options] = /no longer end.*, add (.*)/.exec((await overrides(...given)).stderr);
+      expect((await overrides(...given, ...options.split(' '))).stdout).toBe(stdout);
+    },
+  );
+
+  it('lists paused keys with their queue, whose second pause keeps its reason', async () => {
+    const queue = await tasks.makeQueue();
+    await overrides('pause', queue, 'acme');
+    expect(await printed('queues')).toMatch(new RegExp(`^${queue} .* key acme$`, 'm'));
+    await overrides('pause', queue, 'bolt');
+    await printed('queues', 'pause', queue, '--reason', 'moving');
+    expect((await cli.run(['queues', 'pause', queue])).stderr).toBe('It was already paused (moving).\n');
+    expect(await printed('queues')).toMatch(new RegExp(`^${queue} .* moving; 2 keys$`, 'm'));
+    expect((await cli.run(['queues', 'resume', queue])).stderr).toContain('still has 2 paused keys');
+  });
+
   it('says when a longer pause stays', async () => {
     const queue = await tasks.makeQueue();
     expect((await overrides('pause', queue, 'acme')).stderr).toBe('');

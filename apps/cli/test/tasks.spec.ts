@@ -211,8 +211,9 @@ describe('The command line: the DLQ and operations', () => {
       expect(held.payload).toBe(payload);
       await tasks.complete([held]);
     }
+    await cli.json('operations', 'follow', id);
     const { stdout } = await cli.run(['operations', 'show', id]);
-    expect(stdout).toMatch(/now +2 completed, nothing is dead/);
+    expect(stdout).toMatch(/now +2 completed\nleft to do +No dead task matches the filter now/);
     expect(stdout).toMatch(/in-order +passed +2 +2 completed /);
   });
 

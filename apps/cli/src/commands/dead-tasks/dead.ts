@@ -33,6 +33,8 @@ import {
 } from '../../exact-numbers.js';
 import { formatCounted, formatError, formatTime, truncate, type Column } from '../../terminal.js';
 import { exportDeadTasks, type ExportOptions } from './dead-export.js';
+import { describeCause } from '../operations/operation-groups.js';
+import { noteDeadOfErrors } from '../operations/other-dead.js';
 import {
   checkMaxCount,
   runOperation,
@@ -152,11 +154,7 @@ const groupColumns: readonly Column<DeadTaskGroup>[] = [
   { title: 'LAST', value: ({ lastSeenAt }) => formatTime(lastSeenAt) },
   { title: 'STATUS', value: ({ status }) => status },
   { title: 'NOTE', value: ({ note }) => truncate(note ?? '', noteColumns) },
-  {
-    title: 'ERROR',
-    value: ({ errorType: type, message, rootCause = { type, message } }) =>
-      formatError(rootCause.type, rootCause.message),
-  },
+  { title: 'ERROR', value: describeCause },
 ];
 
 type GroupOptions = PagingOptions & DeadFilterOptions & Pick<DeadTaskGroupQuery, 'status' | 'sort'>;
@@ -298,6 +296,7 @@ const addRestart = (dead: Command): void => {
         const request = { ids: [...ids], scheduledAt, payload: edited };
         const { results } = await context.client.deadTasks.restart(request);
         await printResults(context, results, 'restarted');
+        await noteDeadOfErrors(context, preview);
       }),
     );
 };

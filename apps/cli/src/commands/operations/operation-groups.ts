@@ -4,11 +4,23 @@ import {
   currentPhrases,
   type OperationDetail,
   type OperationGroup,
+  type PreviewedGroup,
   type RetryingTask,
 } from '@spool/contracts';
 import type { CommandContext } from '../../context.js';
 import { formatCounted, formatError, formatTime, type Column } from '../../terminal.js';
 import { describeTerms } from '../queues/limit-texts.js';
+
+/** Names an error by its root cause, as the console does. */
+export const describeCause = ({
+  errorType,
+  message,
+  rootCause,
+}: Pick<OperationGroup, 'errorType' | 'message' | 'rootCause'>): string =>
+  rootCause === undefined ? formatError(errorType, message) : formatError(rootCause.type, rootCause.message);
+
+export const describeGroup = (one: PreviewedGroup): string =>
+  `${one.count} of group ${one.group} in ${one.queue}: ${describeCause(one)}`;
 
 const describeResult = (group: OperationGroup): string => {
   const { verified, pending, blocked, behind, failed, undone } = group;
@@ -43,11 +55,7 @@ const groupColumns: readonly Column<OperationGroup>[] = [
   { title: 'STATE', value: stateOf },
   { title: 'TASKS', value: ({ total }) => total, align: 'right' },
   { title: 'RESULT', value: describeResult },
-  {
-    title: 'ERROR',
-    value: ({ errorType: type, message, rootCause = { type, message } }) =>
-      formatError(rootCause.type, rootCause.message),
-  },
+  { title: 'ERROR', value: describeCause },
 ];
 
 /** Prints nothing for another operation, or as JSON, where the operation has its groups. */
@@ -64,7 +72,7 @@ const retryingColumns: readonly Column<RetryingTask>[] = [
     value: ({ failedAttempts, maxAttempts }) => `${failedAttempts}/${maxAttempts}`,
   },
   { title: 'NEXT RETRY', value: ({ nextAttemptAt: at }) => (at === null ? 'running' : formatTime(at)) },
-  { title: 'ERROR', value: ({ errorType, message }) => formatError(errorType, message) },
+  { title: 'ERROR', value: describeCause },
 ];
 
 const maxRetryingRows = 10;

@@ -2,6 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import {
   changedCounts,
   currentPhrases,
+  describeAllClear,
   describeUndoEffects,
   operationAction,
   operationOutcome,
@@ -25,10 +26,18 @@ import {
   formatError,
   formatTime,
   ProgressBar,
+  truncate,
   type Column,
   type ConfirmOptions,
 } from '../../terminal.js';
-import { describePause, describePausedKeys, printGroups, printRetrying } from './operation-groups.js';
+import {
+  describeCause,
+  describePause,
+  describePausedKeys,
+  printGroups,
+  printRetrying,
+} from './operation-groups.js';
+import { noteOtherDead } from './other-dead.js';
 import { ifReadable } from './side-effects.js';
 
 /** A filter of a later release can have any JSON. */
@@ -42,14 +51,22 @@ const describeFilter = (filter: Operation['filter']): string =>
     .map(([name, value]) => `${name}=${describeFilterValue(name, value)}`)
     .join(' ');
 
+/** Only the last column may be long: any other one pads every row to its longest text. */
+const textColumns = 24;
+
 const operationColumns: readonly Column<Operation>[] = [
   { title: 'ID', value: ({ id }) => id, align: 'right' },
   { title: 'ACTION', value: ({ action }) => action },
   { title: 'STATE', value: ({ state, undo }) => (undo === null ? state : `${state}, undo ${undo}`) },
   { title: 'DONE', value: ({ done, total }) => `${done}/${total}`, align: 'right' },
   { title: 'FAILED', value: ({ failed }) => failed, align: 'right' },
-  { title: 'PASSED', value: ({ verified }) => verified.passed, align: 'right' },
-  { title: 'AGAIN', value: ({ verified }) => verified.failedAgain, align: 'right' },
+  { title: 'RESULT', value: (operation) => describeCurrent(operation) ?? describeFirstEnds(operation) },
+  { title: 'QUEUES', value: ({ queues }) => truncate(queues.join(','), textColumns) },
+  {
+    title: 'FIRST ERROR',
+    value: ({ firstError }) =>
+      firstError && truncate(formatError(firstError.type, firstError.message), textColumns),
+  },
   { title: 'CREATED', value: ({ createdAt }) => formatTime(createdAt) },
   { title: 'BY', value: ({ createdBy }) => createdBy },
   { title: 'FILTER', value: ({ filter }) => describeFilter(filter) },
@@ -69,31 +86,36 @@ const repeatedFailureColumns: readonly Column<RepeatedFailure>[] = [
   { title: 'FAILED AGAIN', value: ({ count }) => count, align: 'right' },
   { title: 'NEW ERROR', value: ({ isNew }) => (isNew ? 'yes' : '') },
   { title: 'GROUP', value: ({ group }) => group },
-  { title: 'ERROR', value: ({ errorType, message }) => formatError(errorType, message) },
+  { title: 'ERROR', value: describeCause },
   { title: 'SAMPLE', value: ({ sampleTaskId }) => sampleTaskId, align: 'right' },
 ];
 
 /** What has become of the tasks of a restart, also through later restarts. */
 const describeCurrent = ({ current }: Operation): string | null => {
   if (current === undefined) return null;
-  const { dead, pending, unchecked } = current;
+  const { pending } = current;
   const phrases = currentPhrases(current);
   if (pending > 0) phrases.push(`${pending.toLocaleString('en')} not restarted yet`);
-  if (dead + pending + unchecked === 0) phrases.push('nothing is dead');
   return phrases.join(', ');
 };
+
+/** A list does not follow the tasks of a restart in which many died again. */
+const describeFirstEnds = ({ action, verified: { passed, failedAgain } }: Operation): string | null =>
+  traitsOf(action).awaitsEnds === true ? `at first ${passed} completed, ${failedAgain} failed again` : null;
 
 const showOperation = async (context: CommandContext, operation: OperationDetail): Promise<void> => {
   const { output } = context;
   if (output.isJson) return await output.document(operation);
   const { verified, failures, failedAgain } = operation;
   const isRestart = traitsOf(operation.action).awaitsEnds === true;
+  const allClear = describeAllClear(operation);
   await output.details([
     ['operation', operation.id],
     ['action', operation.action],
     ['to', operation.scheduledAt ?? operation.priority ?? operation.toQueue ?? null],
     ['state', operation.state],
     ['now', describeCurrent(operation)],
+    ...(allClear === null ? [] : [['left to do', allClear] as const]),
     ['undo', operation.undo],
     ['filter', describeFilter(operation.filter)],
     ['first', operation.first ?? null],
@@ -119,6 +141,7 @@ const showOperation = async (context: CommandContext, operation: OperationDetail
   await printGroups(context, operation);
   await printRetrying(context, operation);
   for (const sentence of describePausedKeys(operation)) output.note(sentence);
+  noteOtherDead(context, operation);
   if (failedAgain.length === 0 || operation.current?.completed === operation.total) return;
   await output.line('');
   await output.table(repeatedFailureColumns, failedAgain);
@@ -135,6 +158,7 @@ export const printOutcome = async (context: CommandContext, operation: Operation
   const sentence = `Operation ${id}: ${formatCounted(done, unitOf(action))} ${verb}${since}${not}.${now}`;
   await context.output.result(operation, sentence);
   await printGroups(context, operation);
+  noteOtherDead(context, operation);
   if (state === 'cancelled') throw new CommandError(`Operation ${id} was cancelled.`, exitCodes.refused);
   if (failed === 0) return;
   const message = `${formatCounted(failed, unitOf(action))} could not be ${verb}: spool operations tasks ${id} --outcome failed`;
@@ -182,6 +206,7 @@ export const followOperation = async (
       if (operation.state === 'paused') {
         bar.clear();
         await printGroups(context, operation);
+        noteOtherDead(context, operation);
         throw new CommandError(describePause(operation), exitCodes.refused);
       }
       for (const sentence of describePausedKeys(operation).filter((one) => !said.has(one))) {

@@ -16,7 +16,8 @@ import type { Command } from 'commander';
 import { wholeNumberArgument } from '../../arguments.js';
 import type { CommandContext } from '../../context.js';
 import { CommandError, exitCodes, usageError } from '../../errors.js';
-import { formatCounted, formatError, type ConfirmOptions } from '../../terminal.js';
+import { formatCounted, type ConfirmOptions } from '../../terminal.js';
+import { describeGroup } from './operation-groups.js';
 import { followOperation, printOutcome, type FollowOptions } from './operations.js';
 import { warnOfSideEffects } from './side-effects.js';
 
@@ -94,8 +95,7 @@ export const warnOfPending = (
 
 const noteGroups = ({ output }: CommandContext, { groups = [] }: OperationPreview): void => {
   if (groups.length < 2) return;
-  for (const { group, queue, count, errorType: type, message, rootCause = { type, message } } of groups)
-    output.note(`${count} of group ${group} in ${queue}: ${formatError(rootCause.type, rootCause.message)}`);
+  for (const group of groups) output.note(describeGroup(group));
 };
 
 const tooMany = (action: OperationAction, maxCount: number): CommandError =>

@@ -10,7 +10,7 @@ import {
   wholeNumberArgument,
   type PagingOptions,
 } from '../../arguments.js';
-import { withContext } from '../../context.js';
+import { type CommandContext, withContext } from '../../context.js';
 import { usageError } from '../../errors.js';
 import { formatTime, type Column } from '../../terminal.js';
 import {
@@ -101,6 +101,14 @@ const endsLaterThanAsked = ({ until }: OverrideTerms, options: TermsOptions): bo
   return (until === null ? Infinity : Date.parse(until)) > askedMs + clockToleranceMs;
 };
 
+/** The override that a command is about to replace. Only the notes need it, and JSON has none. */
+const readPresent = async ({ client, output }: CommandContext, queue: string, limitKey: string) =>
+  output.isJson ? undefined : (await ifReadable(client.overrides.list({ queue, limitKey })))?.items[0];
+
+/** The end that a change has removed from a pause or from limits, if any. */
+const lostEndOf = (before: OverrideTerms | null | undefined, after: OverrideTerms | null): string | null =>
+  after?.until === null ? (before?.until ?? null) : null;
+
 const addPause = (overrides: Command): void => {
   withTermsOptions(keyCommand(overrides, 'pause', 'Pause one limit key of a queue; running tasks continue'))
     .option('--shorten', 'also replace a present pause that would end later')
@@ -109,12 +117,17 @@ const addPause = (overrides: Command): void => {
       "\nExample:\n  spool queues overrides pause orders acme --for 10m --reason 'An outage'",
     )
     .action(
-      withContext(async ({ client, output }, queue: string, key: string, options: PauseOptions) => {
+      withContext(async (context, queue: string, key: string, options: PauseOptions) => {
+        const { client, output } = context;
+        const before = await readPresent(context, queue, key);
         const { shorten } = options;
         const override = await client.overrides.pause(queue, key, { ...termsOf(options), shorten });
         await output.result(override, sentenceOf(override));
+        const end = lostEndOf(before?.pause, override.pause);
+        if (end !== null)
+          output.note(`The pause no longer ends by itself. To restore its end, add --shorten --until ${end}`);
         if (shorten !== true && override.pause !== null && endsLaterThanAsked(override.pause, options))
-          output.note('The key already had a longer pause. Add --shorten to replace it.');
+          output.note('Nothing changed: the key already had a longer pause. Add --shorten to replace it.');
       }),
     );
 };
@@ -145,23 +158,21 @@ const addLimit = (overrides: Command): void => {
       '\nWhen the limits end, "perKey" of the queue applies. Earlier limits of the key do not return.\n\nExample:\n  spool queues overrides limit orders acme --max-in-progress 1 --for 2h',
     )
     .action(
-      withContext(async ({ client, output }, queue: string, key: string, options: LimitOptions) => {
+      withContext(async (context, queue: string, key: string, options: LimitOptions) => {
+        const { client, output } = context;
         const { maxInProgress, rate } = options;
         if (maxInProgress === undefined && rate === undefined)
           throw usageError('Pass --max-in-progress, --rate or both. To stop the key, pause it.');
         const request = { maxInProgress, rate, ...termsOf(options) };
         const explainsEnd = !output.isJson && (options.for ?? options.until) !== undefined;
-        const before = explainsEnd
-          ? await ifReadable(client.overrides.list({ queue, limitKey: key }))
-          : undefined;
+        const before = (await readPresent(context, queue, key))?.limits ?? null;
         const override = await client.overrides.setLimits(queue, key, request);
         await output.result(override, sentenceOf(override));
+        const end = lostEndOf(before, override.limits);
+        if (end !== null)
+          output.note(`The limits no longer end by themselves. To restore their end, add --until ${end}`);
         if (!explainsEnd || override.limits === null) return;
-        const note = noteOnEnd(
-          override.limits,
-          before?.items[0]?.limits ?? null,
-          await readLimits(client, queue),
-        );
+        const note = noteOnEnd(override.limits, before, await readLimits(client, queue));
         if (note !== null) output.note(note);
       }),
     );

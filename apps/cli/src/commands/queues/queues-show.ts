@@ -1,11 +1,12 @@
 import { SpoolProblem } from '@spool/client';
-import type {
-  KeyOverride,
-  Queue,
-  QueueConfiguration,
-  QueueDetail,
-  RecentError,
-  UnhandledType,
+import {
+  type KeyOverride,
+  limits as apiLimits,
+  type Queue,
+  type QueueConfiguration,
+  type QueueDetail,
+  type RecentError,
+  type UnhandledType,
 } from '@spool/contracts';
 import type { CommandContext } from '../../context.js';
 import {
@@ -23,7 +24,18 @@ import { describeBreakerStatus, describeBreaker } from './queues-breaker.js';
 /** A narrower terminal has no room for the time of the oldest ready task. */
 const wideColumns = 110;
 
-export const queueColumns = (room: number | null): readonly Column<Queue>[] => [
+const describePauses = ({ name, paused, pauseReason }: Queue, pausedKeys: readonly KeyOverride[]): string => {
+  const keys = pausedKeys.filter(({ queue }) => queue === name).map(({ limitKey }) => `key ${limitKey}`);
+  return [
+    ...(paused ? [pauseReason ?? 'yes'] : []),
+    ...(keys.length > 1 ? [formatCounted(keys.length, 'key')] : keys),
+  ].join('; ');
+};
+
+export const queueColumns = (
+  room: number | null,
+  pausedKeys: readonly KeyOverride[],
+): readonly Column<Queue>[] => [
   { title: 'QUEUE', value: ({ name }) => name },
   ...(['ready', 'scheduled', 'backoff', 'waiting', 'inProgress', 'dead', 'completed'] as const).map(
     (count): Column<Queue> => ({
@@ -35,7 +47,7 @@ export const queueColumns = (room: number | null): readonly Column<Queue>[] => [
   ...(room !== null && room < wideColumns
     ? []
     : [{ title: 'OLDEST READY', value: ({ oldestReadyAt }: Queue) => formatTime(oldestReadyAt) }]),
-  { title: 'PAUSED', value: ({ paused, pauseReason }) => (paused ? (pauseReason ?? 'yes') : '') },
+  { title: 'PAUSED', value: (queue) => describePauses(queue, pausedKeys) },
 ];
 
 const describeBackoff = ({
@@ -52,8 +64,8 @@ const describeBackoff = ({
 const describeUnhandled = (types: readonly UnhandledType[]): string =>
   types.map(({ type, ready }) => `${type ?? 'tasks without a type'} (${ready} ready)`).join(', ');
 
-const describeRecentError = ({ error, count, lastAt, taskId }: RecentError): string =>
-  `${formatError(error.type, error.message)} (${formatCounted(count, 'attempt')}, last of task ${taskId} at ${formatTime(lastAt)})`;
+const describeRecentError = ({ error, rootCause, count, lastAt, taskId }: RecentError): string =>
+  `${formatError((rootCause ?? error).type, (rootCause ?? error).message)} (${formatCounted(count, 'attempt')}, last of task ${taskId} at ${formatTime(lastAt)})`;
 
 /** An older service does not have every route. */
 const ifServed = async <Item>(
@@ -65,6 +77,20 @@ const ifServed = async <Item>(
     if (error instanceof SpoolProblem && error.status === 404) return [];
     throw error;
   }
+};
+
+/** The paused keys of one queue or of all. The JSON of a queue does not have them. */
+export const readPausedKeys = async (
+  { client, output, signal }: CommandContext,
+  queue?: string,
+): Promise<readonly KeyOverride[]> => {
+  const read = async () => {
+    const items: KeyOverride[] = [];
+    for await (const override of client.overrides.list({ queue, limit: apiLimits.listItems }, { signal }))
+      if (override.pause !== null) items.push(override);
+    return { items };
+  };
+  return output.isJson ? [] : await ifServed(read());
 };
 
 const dayMs = 86_400_000;

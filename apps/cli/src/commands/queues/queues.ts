@@ -2,19 +2,23 @@ import type { QueueConfiguration, QueuePatch } from '@spool/contracts';
 import type { Command } from 'commander';
 import { listCommand, printList, subcommand, type PagingOptions } from '../../arguments.js';
 import { withContext } from '../../context.js';
-import type { ConfirmOptions } from '../../terminal.js';
+import { type ConfirmOptions, formatCounted } from '../../terminal.js';
 import { addPurge } from '../operations/bulk.js';
+import { ifReadable } from '../operations/side-effects.js';
 import { addPush } from './push.js';
 import { addBreaker } from './queues-breaker.js';
 import { type QueueOptions, withQueueOptions, configure } from './queues-options.js';
 import { addOverrides } from './queues-overrides.js';
-import { queueColumns, readActivity, showBacklog, showQueue } from './queues-show.js';
+import { queueColumns, readActivity, readPausedKeys, showBacklog, showQueue } from './queues-show.js';
 
 const addReadCommands = (queues: Command): void => {
   listCommand(queues, 'list', 'List the queues with their task counts').action(
-    withContext((context, options: PagingOptions) =>
-      printList(context, queueColumns(context.output.columns), options, (paging) =>
-        context.client.queues.list(paging),
+    withContext(async (context, options: PagingOptions) =>
+      printList(
+        context,
+        queueColumns(context.output.columns, await readPausedKeys(context)),
+        options,
+        (paging) => context.client.queues.list(paging),
       ),
     ),
   );
@@ -59,14 +63,27 @@ const addControlCommands = (queues: Command): void => {
   subcommand(queues, 'pause <queue>', 'Pause a queue; running tasks continue')
     .option('--reason <text>', 'the reason, which everybody can read')
     .action(
-      withContext(async ({ client, output }, name: string, options: { readonly reason?: string }) =>
-        output.result(await client.queues.pause(name, options), `${name} is paused.`),
-      ),
+      withContext(async ({ client, output }, name: string, options: { readonly reason?: string }) => {
+        const before = await ifReadable(client.queues.get(name));
+        // A second pause replaces the reason of the first, even with none.
+        const reason = options.reason ?? before?.pauseReason ?? undefined;
+        await output.result(await client.queues.pause(name, { reason }), `${name} is paused.`);
+        if (before?.paused === true)
+          output.note(
+            `It was already paused${before.pauseReason === null ? '' : ` (${before.pauseReason})`}.`,
+          );
+      }),
     );
   subcommand(queues, 'resume <queue>', 'Resume a queue').action(
-    withContext(async ({ client, output }, name: string) =>
-      output.result(await client.queues.resume(name), `${name} is resumed.`),
-    ),
+    withContext(async (context, name: string) => {
+      const { client, output } = context;
+      await output.result(await client.queues.resume(name), `${name} is resumed.`);
+      const keys = (await ifReadable(readPausedKeys(context, name))) ?? [];
+      if (keys.length > 0)
+        output.note(
+          `It still has ${formatCounted(keys.length, 'paused key')}: spool queues overrides list --queue ${name}`,
+        );
+    }),
   );
   subcommand(queues, 'delete <queue>', 'Delete a queue that has no waiting, running or dead tasks')
     .option('-y, --yes', 'do not ask for confirmation')

@@ -12,6 +12,7 @@ import {
   type ConfirmOptions,
 } from '../../terminal.js';
 import { addScheduleApply } from '../apply/apply.js';
+import { ifReadable } from '../operations/side-effects.js';
 
 const describeSpec = (spec: Schedule['specs'][number]): string =>
   'cron' in spec ? `${spec.cron} ${spec.timeZone}` : `every ${formatDuration(spec.everyMs)}`;
@@ -141,9 +142,14 @@ const addControlCommands = (schedules: Command): void => {
   subcommand(schedules, 'pause <schedule>', 'Pause a schedule')
     .option('--note <text>', 'the reason, which everybody can read')
     .action(
-      withContext(async ({ client, output }, name: string, options: { readonly note?: string }) =>
-        output.result(await client.schedules.pause(name, options), `${name} is paused.`),
-      ),
+      withContext(async ({ client, output }, name: string, options: { readonly note?: string }) => {
+        const before = await ifReadable(client.schedules.get(name));
+        // A second pause replaces the note of the first, even with none.
+        const note = options.note ?? before?.note ?? undefined;
+        await output.result(await client.schedules.pause(name, { note }), `${name} is paused.`);
+        if (before?.paused === true)
+          output.note(`It was already paused${before.note === null ? '' : ` (${before.note})`}.`);
+      }),
     );
   subcommand(
     schedules,
