@@ -74,6 +74,7 @@ describe('an operation', () => {
     await expectShown(status(page).getByText('All are restarted'));
     while ((await work('all', { max: tasksAtOnce })) > 0);
     await expectShown(status(page).getByText('All have finished: 2,500 completed.'));
+    await expectShown(page.getByText('100 similar tasks are still dead.'));
     expect((await calls.deadTasks({ queue: 'all', limit: '200' })).map(({ type }) => type)).toEqual(
       Array.from({ length: 100 }, () => 'late'),
     );
@@ -93,6 +94,7 @@ describe('an operation', () => {
     );
 
     const page = await stage.open(`/operations/${id}`);
+    if (change === 'restart') await page.getByText('Details', { exact: true }).click();
 
     await expectShown(page.getByRole('link', { name }));
   });

@@ -8,6 +8,7 @@ import { chooseAction, rowsOf, setUpConsole } from './support/console.js';
 import {
   expectCount,
   expectGone,
+  expectNoBarrier,
   expectRowCount,
   expectShown,
   expectSoundPage,
@@ -121,11 +122,12 @@ describe('the recovery from a bad deploy', () => {
     await expectCount(rowsOf(page, 'Dead tasks').getByText('Restarted before.'), 10);
 
     await stage.open(address);
-    await page.getByRole('button', { name: 'Restart 10 tasks…' }).click();
     await page.getByRole('button', { name: 'Restart 10 tasks', exact: true }).click();
     await work('crm', 10);
     await stage.open(address);
-    await expectShown(page.getByText('All have finished: 100 completed. Nothing is dead.'));
+    await expectShown(
+      page.getByText('All have finished: 100 completed. No dead task matches the filter now.'),
+    );
     await expectGone(page.getByText(/failed again\.|not fixed|Stopped/));
   });
 
@@ -180,7 +182,7 @@ describe('the recovery from a bad deploy', () => {
       expect(task).toMatchObject({ threadId, payload: 2 });
       await calls.complete([task]);
     }
-    await expectShown(page.getByText('All have finished: 6 completed. Nothing is dead.'));
+    await expectShown(page.getByText('All have finished: 6 completed. No dead task matches the filter now.'));
   });
 
   it('finishes 60 threads that two errors hold with one button after the second fix', async () => {
@@ -226,9 +228,48 @@ describe('the recovery from a bad deploy', () => {
 
     await page.getByRole('button', { name: 'Restart the 5 that died and go on' }).click();
     await workUntil(180, 10);
-    await expectShown(page.getByText('All have finished: 60 completed. Nothing is dead.'));
+    await expectShown(
+      page.getByText('All have finished: 60 completed. No dead task matches the filter now.'),
+    );
     await expectShown(page.getByText('All 50 completed'));
     expect([...completed.values()]).toEqual(threadIds.map(() => [0, 1, 2]));
     expect(await calls.deadTasks({ queue })).toEqual([]);
+  });
+
+  it('counts the threads that the same error has held since the preview, and restarts them in one step', async () => {
+    const queue = await calls.makeQueue({ onDeath: 'hold' });
+    const die = (...names: string[]) =>
+      makeDead(
+        calls,
+        queue,
+        names.map((name) => ({ threadId: `parcel-${name}` })),
+        { error: errors.crm },
+      );
+    const take = () => calls.takeOne(queue, { waitMs: 20_000 });
+    await die('a');
+    const page = await stage.open(`/operations/plan?action=retry&queue=${queue}`);
+    const start = page.getByRole('button', { name: 'Restart 1 task', exact: true });
+    await expectShown(start);
+    await die('b');
+    await start.click();
+    await calls.fail([await take()], { error: errors.crm, retryable: false });
+    await expectShown(page.getByText('1 task is still dead.'));
+    await expectShown(page.getByText('1 similar task is still dead, and holds 1 thread.'));
+    await start.click();
+    await calls.complete([await take()]);
+    await expectShown(page.getByText('All have finished: 1 completed.', { exact: true }));
+
+    await die('c');
+    await expectShown(page.getByText('2 similar tasks are still dead, and hold 2 threads.'));
+    await expectNoBarrier(page);
+    await page.getByRole('button', { name: 'Restart 2 similar tasks' }).click();
+    await calls.complete([await take(), await take()]);
+    await expectShown(page.getByText('2 completed. No task of the same queue and error is dead.'));
+    expect(await calls.deadTasks({ queue })).toEqual([]);
+
+    await stage.open('/operations');
+    const rows = rowsOf(page, 'Operations').filter({ hasText: queue });
+    await expectCount(rows.filter({ hasText: /\d completed.*HttpError/ }), 3);
+    await expectCount(rows.filter({ hasText: /failed/i }), 0);
   });
 });

@@ -3,17 +3,19 @@ import {
   describePending,
   selectionTimeoutMs,
   type Operation,
+  type OperationDetail,
   type OperationGroupRequest,
   type OperationOutcome,
   type OperationPreview,
   type OperationTask,
   type routes,
 } from '@spool/contracts';
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { z } from 'zod';
 import { client, idOf, useChange } from './client.js';
 import { findEarlierDead } from './earlier-dead.js';
 import { pageSize, useLiveList } from './live/live-list.js';
+import type { LiveScope } from './live/live-updates.js';
 
 /** The request that previews or creates an operation. */
 export type NewOperation = Omit<z.input<typeof routes.createOperation.body>, 'dryRun'>;
@@ -42,14 +44,23 @@ const pollMsOf = (operation: Operation): number | false => {
   return dead > 0 && restingPollMs;
 };
 
+/** Similar tasks can die after a restart has ended. A read visits each of its tasks, so a large one is read less often. */
+const liveScopeOf = (operation: OperationDetail | undefined): LiveScope =>
+  operation?.otherDead === undefined || operation.finishedAt === null
+    ? { changes: ['operations'] }
+    : { changes: ['operations', 'dead-tasks'], minIntervalMs: Math.max(restingPollMs, operation.total) };
+
 /** An operation with its failures; polled while its result can change. */
-export const useOperation = (id: string) =>
-  useQuery({
-    queryKey: ['operations', 'detail', id],
+export const useOperation = (id: string) => {
+  const queryKey = ['operations', 'detail', id];
+  const known = useQueryClient().getQueryData<OperationDetail>(queryKey);
+  return useQuery({
+    queryKey,
     queryFn: ({ signal }) => client.operations.get(id, { signal }),
-    meta: { changes: ['operations'] },
+    meta: liveScopeOf(known),
     refetchInterval: ({ state: { data } }) => data !== undefined && pollMsOf(data),
   });
+};
 
 const keyOfTask = ({ place }: OperationTask): string => String(place);
 
@@ -113,9 +124,9 @@ const pollWhile = async (
   started: Operation,
   isPending: (operation: Operation) => boolean,
 ): Promise<Operation> => {
-  const deadlineMs = Date.now() + timeoutMs;
+  const deadlineMs = performance.now() + timeoutMs;
   let operation = started;
-  while (isPending(operation) && Date.now() < deadlineMs) {
+  while (isPending(operation) && performance.now() < deadlineMs) {
     await new Promise((resolve) => {
       window.setTimeout(resolve, pollIntervalMs);
     });
@@ -126,7 +137,7 @@ const pollWhile = async (
 
 /** The restart of selected tasks. It is an operation, so that it is audited and can be undone. */
 export interface RestartResult {
-  readonly operation: Operation;
+  readonly operation: Operation & Pick<OperationDetail, 'otherDead'>;
   readonly ids: readonly string[];
   readonly newId: string | null;
 }
@@ -162,18 +173,38 @@ export interface RestartRequest {
   readonly earlier: 'ask' | 'ignore';
 }
 
+/** Resolves to the preview of a restart if it has a warning, and to null if the restart needs no question. */
+const findWarnings = async (ids: readonly string[]): Promise<OperationPreview | null> => {
+  const preview = await client.operations.preview(
+    { action: 'restart', filter: { ids: [...ids] } },
+    { limit: 1 },
+  );
+  if (preview.eligible === 0) throw notRestarted(ids, preview);
+  return (preview.earlierDead ?? preview.sideEffects) === undefined ? null : preview;
+};
+
 /** Restarts selected dead tasks as new arrivals (R9). When there is something to ask, nothing is restarted. */
 export const useRestartTasks = () =>
-  useChange(async ({ ids, earlier }: RestartRequest): Promise<RestartResult | OperationPreview> => {
-    if (earlier === 'ask') {
-      const preview = await client.operations.preview(
-        { action: 'restart', filter: { ids: [...ids] } },
-        { limit: 1 },
-      );
-      if (preview.eligible === 0) throw notRestarted(ids, preview);
-      return (preview.earlierDead ?? preview.sideEffects) === undefined ? await restart(ids) : preview;
-    }
-    return await restart(ids);
+  useChange(
+    async ({ ids, earlier }: RestartRequest): Promise<RestartResult | OperationPreview> =>
+      (earlier === 'ask' ? await findWarnings(ids) : null) ?? (await restart(ids)),
+  );
+
+/**
+ * Restarts the tasks that an operation has left dead, with that operation's rate and canary. If the preview has a
+ * warning, it changes nothing and resolves to null.
+ */
+export const useRestartRest = ({ id, ratePerSecond, canary, canaryPerGroup }: Operation) =>
+  useChange(async (ids: readonly string[]) => {
+    if ((await findWarnings(ids)) !== null) return null;
+    const size = canaryPerGroup ?? canary ?? defaultCanary;
+    return await client.operations.create({
+      action: 'restart',
+      filter: { ids: [...ids] },
+      ratePerSecond: ratePerSecond ?? undefined,
+      canaryPerGroup: ids.length > size ? size : undefined,
+      reason: `Follows operation ${id}`,
+    });
   });
 
 /** Undoes an operation for the tasks that have not changed since; resolves when that is done. */

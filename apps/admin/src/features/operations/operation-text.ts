@@ -237,9 +237,7 @@ export const describeOperation = (operation: DescribedOperation): string => {
   const { current, total, undo } = operation;
   if (current === undefined || total === 0 || !isFinished(operation) || undo === 'running')
     return describeState(operation);
-  const text =
-    changedCounts(operation) === null ? describeState(operation) : describeSince(operation, current);
-  return current.waiting + current.dead + current.unchecked === 0 ? `${text} Nothing is dead.` : text;
+  return changedCounts(operation) === null ? describeState(operation) : describeSince(operation, current);
 };
 
 /** Returns the heading of an operation. */

@@ -1,5 +1,6 @@
 import { Button, Group, Modal } from '@mantine/core';
 import {
+  describeOtherDead,
   describePending,
   describeSideEffects,
   type Operation,
@@ -63,6 +64,9 @@ const showRestart = (restart: RestartResult): void =>
     message: (
       <>
         <RestartMessage {...restart} />.{' '}
+        {restart.operation.otherDead !== undefined &&
+          restart.operation.otherDead.count > 0 &&
+          `${describeOtherDead(restart.operation.otherDead)} `}
         <Link to="/operations/$operationId" params={{ operationId: restart.operation.id }}>
           See the result
         </Link>

@@ -38,6 +38,7 @@ import { formatCount } from '../../ui/format.js';
 import { ChoiceFilter } from '../../ui/forms/filters.js';
 import { Page, Section } from '../../ui/page/page.js';
 import { DataTable, type Column } from '../../ui/tables/data-table.js';
+import { serverNowMs } from '../../ui/time/clock.js';
 import { AffectedThreads, Overtaken } from './affected-threads.js';
 import { asPreviewed, BulkActionForm, withoutEnd } from './bulk-action-form.js';
 import { SkipToConfirmation } from './bulk-action-start.js';
@@ -301,7 +302,7 @@ const Parent = ({ action, filter }: NewOperation) => {
 /** A bulk action before it starts: its tasks, its warnings, its button and its errors, on one screen. */
 export const BulkActionPage = () => {
   const search = bulkActionSearch.parse(useSearch({ strict: false }));
-  const [openedAtMs] = useState(Date.now);
+  const [openedAtMs] = useState(serverNowMs);
   const first = useFirstTasks(search.first);
   const selected = newOperationOf(search, openedAtMs);
   const { action } = selected;

@@ -1,5 +1,6 @@
 import {
   actionTraits,
+  describeAllClear,
   describeUndoEffects,
   operationOutcome,
   unitOf,
@@ -51,9 +52,10 @@ import { AbsoluteTime, RelativeTime } from '../../ui/time/time.js';
 import { describeUnfixed } from './error-progress-text.js';
 import { ErrorProgressList } from './error-progress.js';
 import { OperationFilter } from './operation-filter.js';
-import { OperationBadge, OperationReport, ProgressBar } from './operation-progress.js';
+import { OperationBadge, ProgressBar } from './operation-progress.js';
 import { PausedKeysNotice } from './paused-keys.js';
-import { RetryingNotice, RetryingTasks, StillDead } from './restart-result.js';
+import { RetryingNotice, RetryingTasks } from './retrying-tasks.js';
+import { StillDead } from './still-dead.js';
 import './operations.css';
 
 const route = getRouteApi('/console/operations/$operationId');
@@ -194,7 +196,9 @@ const OperationFacts = ({ operation }: OperationProps) => {
   const { ratePerSecond, canary, canaryPerGroup, scheduledAt, priority, toQueue, until } = operation;
   const hasOtherQueues = queues.some((name) => name !== filter.queue && name !== toQueue);
   return (
-    <div className="operation-facts">
+    // A restart is described by its errors. Any other action has only these facts.
+    <details className="operation-facts" open={!awaitsEnds(operation)}>
+      <summary>Details</summary>
       <Facts
         facts={{
           Filter: (
@@ -220,7 +224,7 @@ const OperationFacts = ({ operation }: OperationProps) => {
           'Canary for each error': canaryPerGroup !== undefined && formatCounted(canaryPerGroup, 'task'),
         }}
       />
-    </div>
+    </details>
   );
 };
 
@@ -394,16 +398,15 @@ export const OperationPage = () => {
               <output className="operation-sentence" aria-label="Operation status">
                 <Unfixed operation={operation} />
                 <RetryingNotice operation={operation} />
-                {describeOperation(operation)}
+                {describeOperation(operation)} {describeAllClear(operation)}
               </output>
+              <ProgressBar operation={operation} />
               <PausedKeysNotice operation={operation} />
               <StillDead operation={operation} />
               <PendingNotice
                 lead="This operation left out the tasks that were waiting in"
                 operations={operation.pendingIn}
               />
-              <ProgressBar operation={operation} />
-              <OperationReport operation={operation} />
             </div>
             <ErrorProgressList operation={operation} />
             <RetryingTasks operation={operation} />

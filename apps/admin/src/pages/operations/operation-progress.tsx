@@ -10,7 +10,6 @@ import {
 } from '../../features/operations/operation-text.js';
 import { StatusBadge, type TaskStatus } from '../../features/tasks/task-status.js';
 import { OutcomeBar, type OutcomeCount } from '../../ui/charts/outcome-bar.js';
-import { formatCount } from '../../ui/format.js';
 import './operations.css';
 
 interface OperationProps {
@@ -76,81 +75,12 @@ export const currentOutcomes = (current: CurrentCounts): OutcomeCount[] => [
   { name: 'pending', tone: 'pending', count: current.pending },
 ];
 
-const isPresent = ({ count }: OutcomeCount): boolean => count > 0;
-
-interface ProgressBarProps extends OperationProps {
-  readonly isSlim?: boolean;
-}
-
 /** The outcomes of all tasks of an operation as one bar. */
-export const ProgressBar = ({ operation, isSlim = false }: ProgressBarProps) => {
+export const ProgressBar = ({ operation }: OperationProps) => {
   const current = changedCounts(operation);
-  if (current !== null) return <OutcomeBar outcomes={currentOutcomes(current)} isSlim={isSlim} />;
+  if (current !== null) return <OutcomeBar outcomes={currentOutcomes(current)} isSlim={false} />;
   const processed: OutcomeCount[] = awaitsEnds(operation)
     ? restartOutcomes(operation)
     : [{ name: doneWord(operation.action), tone: 'done', count: operation.done }];
-  return <OutcomeBar outcomes={[...processed, ...otherOutcomes(operation)]} isSlim={isSlim} />;
-};
-
-interface ReportTermProps {
-  readonly name: string;
-  readonly count: number;
-  readonly tone?: OutcomeCount['tone'];
-  readonly sign?: '=' | '+';
-}
-
-const ReportTerm = ({ name, count, tone, sign }: ReportTermProps) => (
-  <div
-    className="report-term"
-    data-sign={sign}
-    data-tone={tone}
-    data-none={tone !== undefined && count === 0}
-  >
-    <dt>{name}</dt>
-    <dd>{formatCount(count)}</dd>
-  </div>
-);
-
-const CurrentReport = ({ total, current }: { readonly total: number; readonly current: CurrentCounts }) => (
-  <div className="report">
-    <dl className="report-sum" aria-label="The tasks as they are now">
-      <ReportTerm name="total" count={total} />
-      {currentOutcomes(current)
-        .filter(({ tone, count }) => count > 0 || tone === 'done' || tone === 'dead')
-        .map((outcome, index) => (
-          <ReportTerm key={outcome.name} {...outcome} sign={index === 0 ? '=' : '+'} />
-        ))}
-    </dl>
-  </div>
-);
-
-/** The restarted tasks as the sum of their outcomes, and the other tasks. */
-export const OperationReport = ({ operation }: OperationProps) => {
-  const { action, done, total } = operation;
-  const current = changedCounts(operation);
-  if (current !== null) return <CurrentReport total={total} current={current} />;
-  const restarted = restartOutcomes(operation).filter(
-    ({ name, count }) => count > 0 || name !== 'deleted since',
-  );
-  return (
-    <div className="report">
-      {awaitsEnds(operation) && (
-        <dl className="report-sum" aria-label="Outcomes of the restarted tasks">
-          <ReportTerm name={doneWord(action)} count={done} />
-          {restarted.map((outcome, index) => (
-            <ReportTerm key={outcome.name} {...outcome} sign={index === 0 ? '=' : '+'} />
-          ))}
-        </dl>
-      )}
-      <dl className="report-rest">
-        {!awaitsEnds(operation) && <ReportTerm name={doneWord(action)} tone="done" count={done} />}
-        {otherOutcomes(operation)
-          .filter(isPresent)
-          .map((outcome) => (
-            <ReportTerm key={outcome.name} {...outcome} />
-          ))}
-        <ReportTerm name="total" count={total} />
-      </dl>
-    </div>
-  );
+  return <OutcomeBar outcomes={[...processed, ...otherOutcomes(operation)]} isSlim={false} />;
 };

@@ -1,13 +1,33 @@
 import type { Operation } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import { useOperations } from '../../api/operations.js';
+import { ErrorCause } from '../../features/errors/error-cause.js';
+import { doneWord } from '../../features/operations/operation-text.js';
 import { LiveTable } from '../../features/reads/live-table.js';
+import { formatCount } from '../../ui/format.js';
 import { Page } from '../../ui/page/page.js';
 import { countColumn, timeColumn, type Column } from '../../ui/tables/data-table.js';
 import { Dash, IsolatedText } from '../../ui/text/text.js';
-import { OperationBadge, OperationLink, ProgressBar } from './operation-progress.js';
+import { OperationBadge, OperationLink } from './operation-progress.js';
 
 const route = getRouteApi('/console/operations');
+
+/** The figure that matters most now. The list does not follow a restart that has left many tasks dead. */
+const describeResult = ({ action, done, current }: Operation): string => {
+  if (current === undefined) return `${formatCount(done)} ${doneWord(action)}`;
+  return current.dead > 0
+    ? `${formatCount(current.dead)} still dead`
+    : `${formatCount(current.completed)} completed`;
+};
+
+const textColumn = (name: string, textOf: (operation: Operation) => string | null): Column<Operation> => ({
+  name,
+  showsOnPhone: false,
+  cell: (operation) => {
+    const text = textOf(operation);
+    return text ? <IsolatedText title={text} text={text} /> : <Dash />;
+  },
+});
 
 const columns: readonly Column<Operation>[] = [
   {
@@ -18,30 +38,17 @@ const columns: readonly Column<Operation>[] = [
     cell: (operation) => <OperationLink operation={operation} />,
   },
   { name: 'State', width: 116, cell: (operation) => <OperationBadge operation={operation} /> },
-  {
-    name: 'Progress',
-    width: 100,
-    showsOnPhone: false,
-    cell: (operation) => <ProgressBar operation={operation} isSlim />,
-  },
   countColumn('Tasks', ({ total }) => total),
-  countColumn('Completed', ({ verified }) => verified.passed, { width: 90, showsOnPhone: false }),
-  countColumn('Failed again', ({ verified }) => verified.failedAgain, { width: 96, showsOnPhone: false }),
-  countColumn('Waiting', ({ verified }) => verified.waiting, {
-    meaning: 'Restarted tasks that have neither completed nor died again yet.',
-    showsOnPhone: false,
-  }),
+  textColumn('Result', describeResult),
+  { ...textColumn('Queues', ({ queues }) => queues.join(', ')), width: 130 },
   {
-    name: 'Reason',
+    name: 'First error',
     showsOnPhone: false,
-    cell: ({ reason }) => (reason === null ? <Dash /> : <IsolatedText title={reason} text={reason} />),
+    cell: ({ firstError }) =>
+      firstError === undefined ? <Dash /> : <ErrorCause inline error={firstError} />,
   },
-  {
-    name: 'By',
-    width: 110,
-    showsOnPhone: false,
-    cell: ({ createdBy }) => <IsolatedText title={createdBy} text={createdBy} />,
-  },
+  { ...textColumn('Reason', ({ reason }) => reason), width: 120 },
+  { ...textColumn('By', ({ createdBy }) => createdBy), width: 110 },
   timeColumn('Started', ({ createdAt }) => createdAt),
 ];
 

@@ -1,0 +1,130 @@
+/** The dead tasks that a restart leaves, its own and similar ones, with the buttons that restart them. */
+import {
+  describeOtherDead,
+  describeUnoffered,
+  type OperationDetail,
+  type OtherDeadTasks,
+} from '@spool/contracts';
+import { useNavigate } from '@tanstack/react-router';
+import { useRestartRest } from '../../api/operations.js';
+import { useMissingPermission } from '../../api/session.js';
+import { showFailure } from '../../features/changes/toasts.js';
+import { isFinished } from '../../features/operations/operation-text.js';
+import { ActionButton } from '../../ui/buttons/buttons.js';
+import { formatCounted } from '../../ui/format.js';
+import { RelativeTime } from '../../ui/time/time.js';
+import { PreviewedErrors } from './previewed-errors.js';
+
+interface OperationProps {
+  readonly operation: OperationDetail;
+}
+
+interface RestartRestProps extends OperationProps {
+  readonly label: string;
+  readonly ids: readonly string[];
+}
+
+/** Restarts exactly the tasks that the page has counted. Only a warning leads to the preview first. */
+const RestartRest = ({ operation, label, ids }: RestartRestProps) => {
+  const navigate = useNavigate();
+  const { run, isPending } = useRestartRest(operation);
+  const restart = () =>
+    run(ids, {
+      onSuccess: (created) =>
+        void (created === null
+          ? navigate({ to: '/dlq/plan', search: { action: 'restart', ids: ids.join(',') } })
+          : navigate({ to: '/operations/$operationId', params: { operationId: created.id } })),
+      notifyFailure: (error) => showFailure('The tasks were not restarted', error),
+    });
+  return (
+    <ActionButton
+      label={label}
+      variant="filled"
+      disabledReason={useMissingPermission('operate')}
+      isBusy={isPending}
+      onClick={restart}
+    />
+  );
+};
+
+/** While the restart can go on, each error has its own button instead. */
+const OwnDead = ({ operation }: OperationProps) => {
+  const { current, deadIds = [], groups, state, undo } = operation;
+  const isAtRest = isFinished(operation) ? undo !== 'running' : state === 'paused' && groups === undefined;
+  if (current === undefined || deadIds.length === 0 || !isAtRest) return null;
+  const { dead, unchecked } = current;
+  const tasks = formatCounted(deadIds.length, 'task');
+  return (
+    <div className="still-dead">
+      <strong>
+        {unchecked > 0 && 'At least '}
+        {formatCounted(dead, 'task is', 'tasks are')} still dead.
+      </strong>
+      <RestartRest
+        operation={operation}
+        label={`Restart ${deadIds.length < dead + unchecked ? 'the first ' : ''}${tasks}`}
+        ids={deadIds}
+      />
+    </div>
+  );
+};
+
+const similarities: Readonly<Record<OtherDeadTasks['matchedBy'], string>> = {
+  filter:
+    'Similar tasks match the filter apart from its end time, or hold a thread with the same error or of this restart.',
+  errors: 'Similar tasks have the same queue and error, or hold a thread of this restart.',
+};
+
+const OtherDead = ({ operation }: OperationProps) => {
+  const navigate = useNavigate();
+  const { otherDead, filter } = operation;
+  if (otherDead === undefined || otherDead.count === 0) return null;
+  const { count, heldThreads, ids, groups, matchedBy, oldestDiedAt, isLowerBound } = otherDead;
+  const search = {
+    action: heldThreads === count ? 'retry' : 'restart',
+    group: groups.map(({ group }) => group).join(','),
+    from: (isLowerBound ? filter.from : oldestDiedAt) ?? undefined,
+  } as const;
+  return (
+    <section className="other-dead" aria-label="Similar dead tasks">
+      <div className="still-dead">
+        <strong aria-live="polite">{describeOtherDead(otherDead)}</strong>
+        {ids.length === count ? (
+          <RestartRest
+            operation={operation}
+            label={`Restart ${formatCounted(count, 'similar task')}`}
+            ids={ids}
+          />
+        ) : (
+          <ActionButton
+            label="Preview their restart"
+            variant="filled"
+            onClick={() => void navigate({ to: '/operations/plan', search })}
+          />
+        )}
+      </div>
+      <p className="section-text faint">
+        {similarities[matchedBy]}{' '}
+        {isLowerBound ? (
+          'There are too many to count them all.'
+        ) : (
+          <>
+            The oldest died <RelativeTime at={oldestDiedAt} />.
+          </>
+        )}
+      </p>
+      <PreviewedErrors groups={groups} />
+    </section>
+  );
+};
+
+export const StillDead = ({ operation }: OperationProps) => {
+  const unoffered = describeUnoffered(operation);
+  return (
+    <>
+      <OwnDead operation={operation} />
+      {unoffered !== null && <p className="still-dead">{unoffered}</p>}
+      <OtherDead operation={operation} />
+    </>
+  );
+};
