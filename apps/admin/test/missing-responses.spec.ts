@@ -148,7 +148,7 @@ const pages: Readonly<Record<string, readonly string[]>> = {
   '/workers': ['problems', 'workers'],
   '/activity': ['activity'],
   '/': ['dead-tasks/groups', 'problems', 'recent-errors', 'statistics', 'tasks', 'thread-strips'],
-  '/queues': ['problems', 'statistics/queues', 'workers'],
+  '/queues': ['overrides', 'problems', 'statistics/queues', 'workers'],
   '/queues/orders': [
     'activity',
     'dead-tasks/groups',

@@ -1,6 +1,7 @@
 import type { BodyOf } from '@spool/client';
-import type { routes } from '@spool/contracts';
+import { type KeyOverride, limitKey as limitKeySchema, limits, type routes } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
+import { serverNowMs } from '../ui/time/clock.js';
 import { client, errorOf, useChange } from './client.js';
 
 interface OverrideFilter {
@@ -13,35 +14,79 @@ const pageSize = 20;
 /** An override ends without an event. */
 const endCheckMs = 15_000;
 
+const endCheckOf = (overrides: readonly KeyOverride[] = []): number | false =>
+  overrides.some((one) => (one.pause?.until ?? one.limits?.until ?? null) !== null) && endCheckMs;
+
 /** A page of a queue's overrides. The previous page stays until the next one is there. */
 export const useOverrides = (filter: OverrideFilter) =>
   useQuery({
     queryKey: ['overrides', filter.queue, filter.limitKey, filter.cursor],
     queryFn: ({ signal }) => client.overrides.list({ ...filter, limit: pageSize }, { signal }),
     placeholderData: (previous, query) => (query?.queryKey[1] === filter.queue ? previous : undefined),
-    refetchInterval: ({ state }) =>
-      (state.data?.items ?? []).some(
-        ({ pause, limits }) => (pause?.until ?? limits?.until ?? null) !== null,
-      ) && endCheckMs,
+    refetchInterval: ({ state }) => endCheckOf(state.data?.items),
     meta: { changes: ['queues'], queue: filter.queue },
   });
 
-type Pause = BodyOf<typeof routes.pauseLimitKey>;
+/** How many overrides the console reads across all queues. */
+export const maxReadOverrides = 1_000;
+/** Workers can pause keys many times a second. */
+const minIntervalMs = 5_000;
 
-/** Pauses a key in each of several queues. Its result is the queues that refused. */
-export const usePauseKey = () =>
-  useChange(async ({ queues, limitKey, ...terms }: Pause & { readonly queues: readonly string[] }) => {
-    const results = await Promise.allSettled(
-      queues.map((queue) => client.overrides.pause(queue, limitKey, terms)),
-    );
-    return queues.flatMap((queue, index) => {
-      const result = results[index];
-      return result?.status === 'rejected' ? { queue, error: errorOf(result.reason) } : [];
-    });
+/** The overrides in all queues, of one key or of all keys. A text that is no key is not looked up. */
+export const useAllOverrides = (limitKey?: string) =>
+  useQuery({
+    queryKey: ['overrides', null, limitKey],
+    queryFn: async ({ signal }) => {
+      const items: KeyOverride[] = [];
+      for await (const override of client.overrides.list({ limitKey, limit: limits.listItems }, { signal })) {
+        if (items.length === maxReadOverrides) return { items, isWhole: false };
+        items.push(override);
+      }
+      return { items, isWhole: true };
+    },
+    enabled: limitKeySchema.optional().safeParse(limitKey).success,
+    gcTime: 0,
+    refetchInterval: ({ state }) => endCheckOf(state.data?.items),
+    meta: { changes: ['queues'], minIntervalMs },
   });
 
-export const useResumeKey = (queue: string, limitKey: string) =>
-  useChange(() => client.overrides.resume(queue, limitKey));
+/** Changes a key in each of several queues, of which some may refuse. */
+const changeInEach = async (queues: readonly string[], change: (queue: string) => Promise<KeyOverride>) => {
+  const results = await Promise.all(
+    queues.map((queue) => change(queue).catch((error: unknown) => ({ queue, error: errorOf(error) }))),
+  );
+  return {
+    accepted: results.flatMap((result) => ('error' in result ? [] : result)),
+    refused: results.flatMap((result) => ('error' in result ? result : [])),
+  };
+};
+
+interface InQueues {
+  readonly limitKey: string;
+  readonly queues: readonly string[];
+}
+
+/** The console knows the time of the database only roughly. */
+const clockToleranceMs = 10_000;
+
+/** Pauses a key in several queues. `kept` has the queues in which a longer pause stays, so that nothing has changed. */
+export const usePauseKey = () =>
+  useChange(async ({ queues, limitKey, ...terms }: BodyOf<typeof routes.pauseLimitKey> & InQueues) => {
+    const { accepted, refused } = await changeInEach(queues, (queue) =>
+      client.overrides.pause(queue, limitKey, terms),
+    );
+    const latestEndMs = serverNowMs() + (terms.forMs ?? Infinity) + clockToleranceMs;
+    const isKept = ({ pause }: KeyOverride): boolean =>
+      terms.shorten !== true &&
+      pause !== null &&
+      (pause.until === null ? Infinity : Date.parse(pause.until)) > latestEndMs;
+    return { paused: accepted.filter((one) => !isKept(one)), kept: accepted.filter(isKept), refused };
+  });
+
+export const useResumeKey = () =>
+  useChange(({ queues, limitKey }: InQueues) =>
+    changeInEach(queues, (queue) => client.overrides.resume(queue, limitKey)),
+  );
 
 export const useSetKeyLimits = (queue: string) =>
   useChange(({ limitKey, ...own }: BodyOf<typeof routes.setKeyLimits>) =>

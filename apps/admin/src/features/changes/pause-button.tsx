@@ -1,10 +1,10 @@
 import { TextInput, type ButtonProps } from '@mantine/core';
-import { useState, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useAction, type Action, type PauseChange } from '../../api/client.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, DialogForm } from '../../ui/buttons/buttons.js';
 import { openDialog } from '../../ui/page/dialogs.js';
-import { showFailure, showUndoable } from './toasts.js';
+import { showFailure, showSuccess, showUndoable } from './toasts.js';
 
 /** The texts of the dialog that pauses a queue or a schedule. */
 interface PauseTexts {
@@ -66,8 +66,18 @@ export const PauseButton = <Data,>(props: PauseButtonProps<Data>) => {
       { isPaused: false },
       { notifyFailure, notify: showChange(`Resumed ${name}`, `Paused ${name} again`, pauseWith(reason)) },
     );
-  const pause = (given: string) =>
-    runAsync(pauseWith(given)).then(showChange(`Paused ${name}`, `Resumed ${name}`, { isPaused: false }));
+  // Somebody else can pause it while the dialog is open. A second pause would replace their reason, and its undo would
+  // end their pause.
+  const isPausedNow = useRef(isPaused);
+  useEffect(() => {
+    isPausedNow.current = isPaused;
+  }, [isPaused]);
+  const pause = async (given: string) => {
+    if (isPausedNow.current) return showSuccess(`${name} is already paused, so nothing changed`);
+    await runAsync(pauseWith(given)).then(
+      showChange(`Paused ${name}`, `Resumed ${name}`, { isPaused: false }),
+    );
+  };
   const askForReason = () =>
     openDialog({
       title: `Pause ${name}`,

@@ -1,9 +1,10 @@
 import type { KeyOverride } from '@spool/contracts';
-import { useRemoveKeyLimits, useResumeKey } from '../../api/overrides.js';
+import { useRemoveKeyLimits } from '../../api/overrides.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, type ActionButtonProps } from '../../ui/buttons/buttons.js';
 import { showFailure, showSuccess } from '../changes/toasts.js';
 import { askToLimitKey, askToPauseKey } from './override-dialogs.js';
+import { useKeyResumption } from './resume-key.js';
 
 type Key = Pick<KeyOverride, 'queue' | 'limitKey'>;
 
@@ -17,12 +18,7 @@ const RowButton = (props: ActionButtonProps) => (
 );
 
 export const ResumeKeyAction = ({ queue, limitKey }: Key) => {
-  const { run, isPending } = useResumeKey(queue, limitKey);
-  const resume = () =>
-    run(undefined, {
-      notify: () => showSuccess(`Resumed key ${limitKey} in ${queue}`),
-      notifyFailure: (error) => showFailure(`Key ${limitKey} was not resumed`, error),
-    });
+  const { resume, isPending } = useKeyResumption(limitKey, [queue]);
   return (
     <RowButton
       label="Resume"

@@ -1,21 +1,23 @@
 /** The dialogs that pause a limit key, or give it its own limits. */
-import { MultiSelect, NativeSelect, SimpleGrid, Stack, TextInput } from '@mantine/core';
+import { Checkbox, MultiSelect, NativeSelect, SimpleGrid, Stack, TextInput } from '@mantine/core';
 import { type KeyOverride, keyLimitsRequest, limitKey as limitKeySchema, limits } from '@spool/contracts';
 import { useController, useWatch } from 'react-hook-form';
 import { z } from 'zod';
-import { useOverrides, usePauseKey, useSetKeyLimits } from '../../api/overrides.js';
+import { useAllOverrides, usePauseKey, useSetKeyLimits } from '../../api/overrides.js';
 import { useQueue, useQueueNames } from '../../api/queues.js';
 import { DialogForm } from '../../ui/buttons/buttons.js';
-import { dayMs, hourMs, minuteMs } from '../../ui/format.js';
+import { dayMs, formatTime, hourMs, minuteMs } from '../../ui/format.js';
 import { openDialog } from '../../ui/page/dialogs.js';
+import { IsolatedText } from '../../ui/text/text.js';
+import { RelativeTime, useZone, zoneName } from '../../ui/time/time.js';
 import { useSchemaForm } from '../changes/form-panel.js';
 import { showSuccess } from '../changes/toasts.js';
 import { limit, limitValuesOf } from '../queues/limit-values.js';
 import { describeError } from '../reads/query-result.js';
-import { describeKeyLimit, differsFromPerKey } from './override-text.js';
+import { describeAuthor, describeKeyLimit, differsFromPerKey } from './override-text.js';
 
+const endless = { value: 'endless', label: 'until somebody ends it' };
 const durations = [
-  { value: '', label: 'until somebody ends it' },
   { value: String(15 * minuteMs), label: '15 minutes' },
   { value: String(hourMs), label: 'an hour' },
   { value: String(4 * hourMs), label: 'four hours' },
@@ -23,8 +25,16 @@ const durations = [
   { value: String(7 * dayMs), label: 'a week' },
 ];
 
+/** The choices of an end. The first has the empty value, and keeps the present end if there is one. */
+const useEndChoices = (until: string | null) => {
+  const zone = zoneName(useZone());
+  return until === null
+    ? [{ ...endless, value: '' }, ...durations]
+    : [{ value: '', label: `as before, until ${formatTime(until, zone)}` }, endless, ...durations];
+};
+
 const terms = {
-  forMs: z.string().transform((text) => (text === '' ? undefined : Number(text))),
+  forMs: z.string().transform((text) => (text === '' || text === endless.value ? undefined : Number(text))),
   reason: z.string().transform((text) => text.trim() || undefined),
 };
 const reasonField = {
@@ -46,6 +56,7 @@ const Failure = ({ text }: { readonly text: string }) => (
 const pauseForm = z.object({
   limitKey: limitKeySchema,
   queues: z.array(z.string()).min(1, 'Choose at least one queue.'),
+  shorten: z.boolean(),
   ...terms,
 });
 
@@ -55,23 +66,47 @@ interface PauseKeyProps {
   readonly onClose: () => void;
 }
 
+const queuesOf = (overrides: readonly KeyOverride[]): string =>
+  overrides.map(({ queue }) => queue).join(', ');
+
+const PresentPause = ({ queue, pause }: Pick<KeyOverride, 'queue' | 'pause'>) =>
+  pause !== null && (
+    <p className="dialog-text">
+      <IsolatedText text={`The key is paused in ${queue} ${describeAuthor(pause)}.`} /> That pause{' '}
+      {pause.until === null ? (
+        'has no end'
+      ) : (
+        <>
+          ends <RelativeTime at={pause.until} />
+        </>
+      )}
+      .
+    </p>
+  );
+
 const PauseKeyForm = ({ limitKey, queues, onClose }: PauseKeyProps) => {
   const { form, field, submit } = useSchemaForm(pauseForm, {
     limitKey,
     queues: [...queues],
+    shorten: false,
     forMs: '',
     reason: '',
   });
   const chosen = useController({ control: form.control, name: 'queues' });
   const names = [...new Set([...queues, ...useQueueNames()])];
-  const { run, isPending, data: refusals = [] } = usePauseKey();
+  const [forMs, typedKey] = useWatch({ control: form.control, name: ['forMs', 'limitKey'] });
+  const present = (useAllOverrides(typedKey).data?.items ?? []).filter(
+    (one) => one.pause !== null && chosen.field.value.includes(one.queue),
+  );
+  const { run, isPending, data } = usePauseKey();
+  const { kept = [], refused = [] } = data ?? {};
+  const duration = durations.find(({ value }) => value === forMs)?.label;
+  const lasting = duration === undefined ? endless.label : `for ${duration}`;
   const pause = submit((values) =>
     run(values, {
-      onSuccess: (refused) => refused.length === 0 && onClose(),
-      notify: (refused) => {
-        const paused = values.queues.filter((queue) => refused.every((one) => one.queue !== queue));
-        if (paused.length > 0) showSuccess(`Paused key ${values.limitKey} in ${paused.join(', ')}`);
-      },
+      onSuccess: ({ paused }) => paused.length === values.queues.length && onClose(),
+      notify: ({ paused }) =>
+        paused.length > 0 && showSuccess(`Paused key ${values.limitKey} in ${queuesOf(paused)} ${lasting}`),
     }),
   );
   return (
@@ -91,9 +126,18 @@ const PauseKeyForm = ({ limitKey, queues, onClose }: PauseKeyProps) => {
           error={chosen.fieldState.error?.message}
           onChange={chosen.field.onChange}
         />
-        <NativeSelect label="Lasts" data={durations} {...field('forMs')} />
+        {present.map((one) => (
+          <PresentPause key={one.queue} queue={one.queue} pause={one.pause} />
+        ))}
+        <NativeSelect label="Lasts" data={useEndChoices(null)} {...field('forMs')} />
+        {duration !== undefined && present.length + kept.length > 0 && (
+          <Checkbox label={`Shorten a longer pause to ${duration}`} {...form.register('shorten')} />
+        )}
         <TextInput {...reasonField} data-autofocus {...field('reason')} />
-        {refusals.map(({ queue, error }) => (
+        {kept.length > 0 && (
+          <Failure text={`Nothing changed in ${queuesOf(kept)}, where the key already has a longer pause.`} />
+        )}
+        {refused.map(({ queue, error }) => (
           <Failure key={queue} text={`The key was not paused in ${queue}. ${describeError(error)}`} />
         ))}
       </Stack>
@@ -122,11 +166,9 @@ interface KeyLimitsProps extends Pick<KeyOverride, 'queue' | 'limitKey' | 'limit
 }
 
 /** Says what applies when temporary limits end, because that is not what they have replaced. */
-const AfterEnd = ({ queue, limitKey }: Pick<KeyOverride, 'queue' | 'limitKey'>) => {
+const AfterEnd = ({ queue, limits: present }: Pick<KeyOverride, 'queue' | 'limits'>) => {
   const ofQueue = useQueue(queue).data?.limits;
-  const { data } = useOverrides(limitKeySchema.safeParse(limitKey).success ? { queue, limitKey } : { queue });
   if (ofQueue === undefined) return null;
-  const present = data?.items.find((one) => one.limitKey === limitKey)?.limits ?? null;
   return (
     <output className="dialog-text">
       Afterwards, the queue’s setting for each key applies: {describeKeyLimit(ofQueue.perKey)}.
@@ -137,14 +179,20 @@ const AfterEnd = ({ queue, limitKey }: Pick<KeyOverride, 'queue' | 'limitKey'>) 
   );
 };
 
-const KeyLimitsForm = ({ queue, limitKey, limits: present, onClose }: KeyLimitsProps) => {
-  const values = { limitKey, ...limitValuesOf(present ?? {}), forMs: '', reason: present?.reason ?? '' };
+const KeyLimitsForm = ({ queue, limitKey, limits: given, onClose }: KeyLimitsProps) => {
+  const values = { limitKey, ...limitValuesOf(given ?? {}), forMs: '', reason: given?.reason ?? '' };
   const { form, field, submit } = useSchemaForm(limitsForm, values);
   const [forMs, typedKey] = useWatch({ control: form.control, name: ['forMs', 'limitKey'] });
+  const { data, isLoading } = useAllOverrides(typedKey);
+  // Limits that end while the dialog is open keep their past end, which the service refuses. They must not become endless.
+  const present = data?.items.find((one) => one.queue === queue)?.limits ?? given;
+  const presentEnd = present?.until ?? null;
+  const until = forMs === '' ? presentEnd : null;
+  const hasEnd = until !== null || durations.some(({ value }) => value === forMs);
   const { run, isPending, error } = useSetKeyLimits(queue);
   const save = submit((request) =>
     run(
-      { ...request, until: null },
+      { ...request, until },
       {
         onSuccess: onClose,
         notify: () => showSuccess(`Limited key ${request.limitKey} in ${queue}`),
@@ -152,7 +200,11 @@ const KeyLimitsForm = ({ queue, limitKey, limits: present, onClose }: KeyLimitsP
     ),
   );
   return (
-    <DialogForm submitLabel="Set limits" isBusy={isPending} onSubmit={save}>
+    <DialogForm
+      submitLabel="Set limits"
+      isBusy={isPending || (isLoading && present === null)}
+      onSubmit={save}
+    >
       <p className="dialog-text">
         For this key, these limits replace the limits that {queue} has for each key. Higher limits than those
         need the permission “admin”.
@@ -170,8 +222,8 @@ const KeyLimitsForm = ({ queue, limitKey, limits: present, onClose }: KeyLimitsP
           <TextInput label="Period" {...field('rate.perMs')} />
           <TextInput label="Burst" placeholder="0" {...field('rate.burst')} />
         </SimpleGrid>
-        <NativeSelect label="Lasts" data={durations} {...field('forMs')} />
-        {forMs !== '' && <AfterEnd queue={queue} limitKey={typedKey} />}
+        <NativeSelect label="Lasts" data={useEndChoices(presentEnd)} {...field('forMs')} />
+        {hasEnd && <AfterEnd queue={queue} limits={present} />}
         <TextInput {...reasonField} {...field('reason')} />
         {error !== null && <Failure text={`The limits were not set. ${describeError(error)}`} />}
       </Stack>

@@ -2,6 +2,7 @@ import type { HealthProblem, Queue, QueueActivity, Worker } from '@spool/contrac
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useMemo } from 'react';
 import { useAllWorkers, useProblems, useQueueActivity } from '../../api/monitoring.js';
+import { maxReadOverrides, useAllOverrides } from '../../api/overrides.js';
 import { queueSort, type QueueSort } from '../../api/queue-sort.js';
 import { useQueueList } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
@@ -17,6 +18,7 @@ import { ChoiceFilter, TextFilter } from '../../ui/forms/filters.js';
 import { Page, PageActions } from '../../ui/page/page.js';
 import { actionsColumn, countColumn, timeColumn, type Column } from '../../ui/tables/data-table.js';
 import { Count, Dash, IsolatedText } from '../../ui/text/text.js';
+import { PausedKeysBadge, type ReadOverrides } from './paused-keys-badge.js';
 import { ProblemBadge } from './problem-badge.js';
 import { CreatePanel } from './queue-form.js';
 import { PauseControl } from './queue-page.js';
@@ -31,6 +33,7 @@ interface QueueExtras {
   readonly activity: ReadonlyMap<string, QueueActivity> | undefined;
   readonly workers: readonly Worker[] | undefined;
   readonly problems: readonly HealthProblem[] | undefined;
+  readonly overrides: ReadOverrides | undefined;
 }
 
 const formatRate = (perSecond: number): string =>
@@ -53,7 +56,7 @@ const rateColumn = (
   },
 });
 
-const nameColumn = ({ problems = [] }: QueueExtras): Column<Queue> => ({
+const nameColumn = ({ problems = [], overrides }: QueueExtras): Column<Queue> => ({
   name: 'Queue',
   cell: ({ name, paused, pauseReason, breakerStatus }) => (
     <span className="member queue-name" title={name}>
@@ -62,6 +65,7 @@ const nameColumn = ({ problems = [] }: QueueExtras): Column<Queue> => ({
       {breakerStatus?.state === 'open' && <StatusBadge status="paused" label="breaker open" />}
       {paused && <StatusBadge status="paused" />}
       {pauseReason !== null && <IsolatedText className="faint" title={pauseReason} text={pauseReason} />}
+      {overrides !== undefined && <PausedKeysBadge queue={name} {...overrides} />}
     </span>
   ),
 });
@@ -167,9 +171,10 @@ export const QueuesPage = () => {
   const workers = useAllWorkers().data?.items;
   const problems = useProblems();
   const found = problems.data?.items;
+  const { data: overrides, error: overridesError } = useAllOverrides();
   const columns = useMemo(
-    () => columnsOf({ activity, workers, problems: found }),
-    [activity, workers, found],
+    () => columnsOf({ activity, workers, problems: found, overrides }),
+    [activity, workers, found, overrides],
   );
   const open = (name: string) => void navigate({ to: '/queues/$queue', params: { queue: name } });
   return (
@@ -202,6 +207,15 @@ export const QueuesPage = () => {
       <WriteProblems />
       {found === undefined && problems.error !== null && (
         <PartUnknown name="Problems" error={problems.error} />
+      )}
+      {overrides === undefined && overridesError !== null && (
+        <PartUnknown name="Paused keys" error={overridesError} />
+      )}
+      {overrides?.isWhole === false && (
+        <p className="page-section faint">
+          Over {formatCount(maxReadOverrides)} keys are paused or limited, so this list may miss paused keys.
+          The page of a queue has all of them.
+        </p>
       )}
       <LiveTable
         isFullHeight

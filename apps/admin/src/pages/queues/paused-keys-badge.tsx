@@ -1,0 +1,26 @@
+import type { KeyOverride } from '@spool/contracts';
+import { StatusBadge } from '../../features/tasks/task-status.js';
+import { formatCounted } from '../../ui/format.js';
+import { IsolatedText } from '../../ui/text/text.js';
+
+export interface ReadOverrides {
+  readonly items: readonly KeyOverride[];
+  readonly isWhole: boolean;
+}
+
+const namedKeys = 5;
+
+/** The paused keys of a queue, which explain ready tasks beside idle workers. */
+export const PausedKeysBadge = ({ queue, items, isWhole }: ReadOverrides & { readonly queue: string }) => {
+  const keys = items.flatMap((one) => (one.queue === queue && one.pause !== null ? one.limitKey : []));
+  if (keys.length === 0) return null;
+  // Overrides are listed queue by queue, so only the last queue can have more.
+  const bound = !isWhole && items.at(-1)?.queue === queue ? 'at least ' : '';
+  const names = `${keys.slice(0, namedKeys).join(', ')}${keys.length > namedKeys ? ', …' : ''}`;
+  return (
+    <>
+      <StatusBadge status="paused" label={`${bound}${formatCounted(keys.length, 'key')} paused`} />
+      <IsolatedText className="faint" title={names} text={names} />
+    </>
+  );
+};
