@@ -120,3 +120,81 @@ it('A restart whose canary task has a paused key says so, and can go on without 
   await page.getByRole('button', { name: 'Go on without a canary' }).click();
   await until('the other tasks', async () => (await calls().queue(queue)).counts.ready === 3);
 });
+
+const overrideOf = async (queue: string) => (await stage.client.overrides.list({ queue })).items[0];
+
+it('A shorter pause says that it changed nothing, until the operator chooses to shorten @slow', async () => {
+  const queue = await calls().makeQueue();
+  await pause(queue, 'acme');
+  const page = await stage.open(`/queues/${queue}`);
+  await chooseAction(page, 'Pause a key');
+  await page.getByRole('textbox', { name: 'Limit key' }).fill('acme');
+  await expectText(page, 'That pause has no end.');
+  await page.getByLabel('Lasts').selectOption('15 minutes');
+  const submit = page.getByRole('button', { name: 'Pause key', exact: true });
+  await submit.click();
+  await expectText(page, `Nothing changed in ${queue}`);
+  await expectGone(toast(page, /Paused key/));
+  expect((await overrideOf(queue)).pause.until).toBeNull();
+  await page.getByLabel('Shorten a longer pause to 15 minutes').check();
+  await expectNoBarrier(page);
+  await submit.click();
+  await expectText(page, `Paused key acme in ${queue} for 15 minutes`);
+  expect((await overrideOf(queue)).pause).toMatchObject({
+    until: expect.any(String),
+    reason: 'partner down',
+  });
+});
+
+it('A changed limit keeps its end, unless the operator chooses another @slow', async () => {
+  const queue = await calls().makeQueue();
+  const { limits } = await stage.client.overrides.setLimits(queue, 'big', {
+    maxInProgress: 4,
+    forMs: 3_600_000,
+  });
+  const page = await stage.open(`/queues/${queue}`);
+  const endAfterSetting = async (slots: number) => {
+    await page.getByLabel('Tasks in progress').fill(String(slots));
+    await page.getByRole('button', { name: 'Set limits' }).click();
+    await expectShown(rowsOf(page, table).getByText(`${slots} in progress`));
+    await expectGone(page.getByRole('dialog'));
+    return (await overrideOf(queue)).limits.until;
+  };
+  await page.getByRole('button', { name: 'Change key big' }).click();
+  expect(await endAfterSetting(3)).toBe(limits.until);
+  await chooseAction(page, 'Limit a key');
+  await page.getByRole('textbox', { name: 'Limit key' }).fill('big');
+  expect(await endAfterSetting(2)).toBe(limits.until);
+  await page.getByRole('button', { name: 'Change key big' }).click();
+  await page.getByLabel('Lasts').selectOption('until somebody ends it');
+  expect(await endAfterSetting(1)).toBeNull();
+});
+
+it('Queues names a paused customer, and the palette resumes it @slow', async () => {
+  const [queue, limitKey] = [await calls().makeQueue(), freshName('customer')];
+  await calls().enqueue(queue, { limitKey });
+  await pause(queue, limitKey);
+  const page = await stage.open(`/queues?name=${queue}`);
+  const badge = rowsOf(page, 'Queues').filter({ hasText: limitKey }).getByText('1 key paused');
+  await expectShown(badge);
+  await expectNoBarrier(page);
+  await page.keyboard.press('Control+K');
+  await paletteField(page).fill(limitKey);
+  await expectText(page, `Paused in ${queue}`);
+  await expectGone(page.getByText(`Pause limit key ${limitKey}`));
+  await page.getByText(`Resume limit key ${limitKey}`).click();
+  await expectText(page, `Resumed key ${limitKey} in ${queue}`);
+  await expectGone(badge);
+  expect(await calls().dequeue(queue)).toHaveLength(1);
+});
+
+it('A pause of a queue leaves the pause that somebody made while its dialog was open', async () => {
+  const queue = await calls().makeQueue();
+  const page = await stage.open(`/queues?name=${queue}`);
+  await page.getByRole('button', { name: `Pause ${queue}` }).click();
+  await stage.client.queues.pause(queue, { reason: 'a migration' });
+  await expectText(page, 'a migration');
+  await page.getByRole('dialog').getByRole('button', { name: 'Pause queue' }).click();
+  await expectText(page, `${queue} is already paused, so nothing changed`);
+  expect(await calls().queue(queue)).toMatchObject({ pauseReason: 'a migration' });
+});

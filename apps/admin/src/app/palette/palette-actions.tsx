@@ -13,8 +13,10 @@ import {
 } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
 import { useLive } from '../../api/live/live-updates.js';
+import { useAllOverrides } from '../../api/overrides.js';
 import { useMissingPermission } from '../../api/session.js';
 import { filterOf, useFirstMatches, useSuggestions } from '../../api/tasks.js';
+import { useKeyResumption } from '../../features/overrides/resume-key.js';
 import { describeError } from '../../features/reads/query-result.js';
 import { taskName } from '../../features/tasks/task-name.js';
 import { taskStatusLabel } from '../../features/tasks/task-status.js';
@@ -23,7 +25,13 @@ import { usePageCommands } from '../../ui/page/page.js';
 import { IsolatedText, showMarks } from '../../ui/text/text.js';
 import { setZone, useZone, zoneName } from '../../ui/time/time.js';
 import { navigationItems } from '../layout/navigation.js';
-import { isNamedBy, type OfferedThread, useStuckThreads, useThreadStates } from './palette-threads.js';
+import {
+  isNamedBy,
+  isSpelledBy,
+  type OfferedThread,
+  useStuckThreads,
+  useThreadStates,
+} from './palette-threads.js';
 
 const taskIdPattern = /^[1-9][0-9]{0,18}$/;
 const typingPauseMs = 150;
@@ -77,15 +85,24 @@ const pauseKeyAction = (text: string, queues: readonly string[]): Action => ({
   id: `Pause limit key ${text}`,
 });
 
+const keyTasksLabel = (text: string): string => `Tasks with limit key ${text}`;
+
 /** The offers for a text that is a limit key in these queues. */
 const useKeyActions = (text: string, queues: readonly string[] = []): Action[] => {
   const opening = useOpenActions();
-  const mayPause = useMissingPermission('operate') === null;
+  const { data, isLoading } = useAllOverrides(queues.length === 0 ? '' : text);
+  const mayChange = useMissingPermission('operate') === null && !isLoading;
+  const paused = (data?.items ?? []).flatMap(({ queue, pause }) => (pause === null ? [] : queue));
+  const unpaused = queues.filter((queue) => !paused.includes(queue));
+  const { resume } = useKeyResumption(text, paused);
   if (queues.length === 0) return [];
   const filter = formatFilterPart({ key: 'key', value: text });
   return [
-    action(`Tasks with limit key ${text}`, opening.tasks(filter), `In ${queues.join(', ')}`),
-    ...(mayPause ? [pauseKeyAction(text, queues)] : []),
+    action(keyTasksLabel(text), opening.tasks(filter), `In ${queues.join(', ')}`),
+    ...(mayChange && paused.length > 0
+      ? [action(`Resume limit key ${text}`, resume, `Paused in ${paused.join(', ')}`)]
+      : []),
+    ...(mayChange && unpaused.length > 0 ? [pauseKeyAction(text, unpaused)] : []),
   ];
 };
 
@@ -127,9 +144,9 @@ const useThreadActions = (
 ) => {
   const opening = useOpenActions();
   const { threads: stuck, isPending } = useStuckThreads(text);
-  const exact = suggested.filter(({ threadId }) => threadId === text);
+  const exact = suggested.filter(({ threadId }) => isSpelledBy(threadId, text));
   const urgent = stuck
-    .filter(({ threadId }) => threadId !== text && isNamedBy(threadId, text))
+    .filter(({ threadId }) => !exact.some((one) => one.threadId === threadId) && isNamedBy(threadId, text))
     .slice(0, limits.suggestions);
   const others = suggested.filter(
     (one) =>
@@ -140,8 +157,8 @@ const useThreadActions = (
   const threads = text === '' ? [] : [...listed, ...withoutIdsOf(listed, threadsOf(tasks, text))];
   const states = useThreadStates(threads);
   const offers = threads.map(({ threadId, queue }, index) => ({
-    isNamed: isNamedBy(threadId, text),
-    isExact: threadId === text,
+    isNamed: isNamedBy(threadId, text) || isSpelledBy(threadId, text),
+    isExact: isSpelledBy(threadId, text),
     isPrefixed: threadId.startsWith(text),
     // The state comes later. It is no part of the id, so that the selection stays where it is.
     action: {
@@ -193,7 +210,7 @@ export const useFoundActions = (text: string) => {
       ...ofKey,
       ...others.filter(({ isPrefixed, isExact }) => isPrefixed && !isExact).map((offer) => offer.action),
     ],
-    meant: others.filter(({ isPrefixed }) => !isPrefixed).map((offer) => offer.action),
+    meant: others.filter(({ isPrefixed, isExact }) => !isPrefixed && !isExact).map((offer) => offer.action),
     matching: (matches?.items ?? []).filter(({ id }) => named.every((one) => one.id !== id)).map(ofTask),
   };
 };
@@ -230,6 +247,7 @@ export const useIdActions = (text: string, found: readonly Action[]): Action[] =
   const opening = useOpenActions();
   const mayPause = useMissingPermission('operate') === null && limitKey.safeParse(text).success;
   if (text === '') return [];
+  const isKnownKey = found.some(({ label }) => label === keyTasksLabel(text));
   const all = [
     // The search comes first, because its page always exists.
     action(`Search tasks for ${filterOf(text)}`, opening.tasks(filterOf(text))),
@@ -237,7 +255,7 @@ export const useIdActions = (text: string, found: readonly Action[]): Action[] =
     action(`Thread ${text}`, opening.thread(text)),
     action(`Tasks of thread ${text}`, opening.tasks(formatFilterPart({ key: 'thread', value: text }))),
     action(`Threads with prefix ${text}`, opening.threads(text)),
-    ...(mayPause ? [pauseKeyAction(text, [])] : []),
+    ...(mayPause && !isKnownKey ? [pauseKeyAction(text, [])] : []),
   ];
   return all.filter(({ label = '' }) => found.every((other) => other.label !== label && other.id !== label));
 };

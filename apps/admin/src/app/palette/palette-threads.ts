@@ -11,6 +11,13 @@ export interface OfferedThread {
   readonly queue: string | null;
 }
 
+/** An id or a text as people say it, so that `order 4711` equals `order-4711`. */
+const spoken = (text: string): string => text.toLowerCase().replaceAll(/[ _:-]+/g, ' ');
+
+/** Whether a text is a complete id, which may be typed with spaces in place of its separators. */
+export const isSpelledBy = (threadId: string, text: string): boolean =>
+  threadId === text || (text.includes(' ') && spoken(threadId) === spoken(text));
+
 /** One read serves a whole text while it is typed. */
 const stuckFreshMs = 5_000;
 

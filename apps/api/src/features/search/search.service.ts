@@ -187,6 +187,10 @@ const findEndedThreads = async (
   return found.flat();
 };
 
+/** The ids that a text may stand for, because people say `order 4711` for `order-4711`. */
+const spellingsOf = (text: string): Set<string> =>
+  new Set([text, ...['-', '_', ':'].map((separator) => text.replaceAll(/ +/g, separator))]);
+
 /** Finds threads by id. Exact matches come first, then prefix matches, substring matches and similar ids. */
 const findThreads = async (
   sql: Sql,
@@ -198,8 +202,12 @@ const findThreads = async (
   const all = { sort: 'oldest', threadId: null, prefix: null, queueIds, after: null, rows } as const;
   const find = async (filter: { threadId: string } | { prefix: string }) =>
     (await searchThreads(sql, { ...all, ...filter })).threads;
-  const live = await find({ threadId: text });
-  const exact = [...live, ...(await findEndedThreads(sql, text, queues, live))];
+  const exact: FoundThread[] = [];
+  for (const threadId of spellingsOf(text)) {
+    const live = await find({ threadId });
+    exact.push(...live, ...(await findEndedThreads(sql, threadId, queues, live)));
+    if (exact.length > 0) break;
+  }
   const longer = (await find({ prefix: text })).filter(({ threadId }) => threadId !== text);
   const found = [...exact, ...longer];
   if (exact.length > 0 || found.length >= rows) return found.slice(0, rows);
