@@ -34,7 +34,7 @@ export const healthProblemKind = z.enum([
 ]);
 export type HealthProblemKind = z.infer<typeof healthProblemKind>;
 
-/** `critical` stops work, `warning` may stop it soon or waits for an operator, `info` is a deliberate state. */
+/** `critical` stops work, `warning` may stop it soon or waits for an operator, `info` needs no action. */
 export const healthProblemSeverity = z.enum(['critical', 'warning', 'info']);
 export type HealthProblemSeverity = z.infer<typeof healthProblemSeverity>;
 
@@ -61,6 +61,20 @@ export const healthProblem = z.object({
       'The problem in one sentence. It can contain text from producers and workers, such as thread ids.',
     ),
   numbers: z.record(z.string(), z.number()).describe('The numbers that `message` mentions, by name.'),
+  isAtLeast: z
+    .boolean()
+    .optional()
+    .describe('True if Spool counted only some of the waiting tasks, so that their number is a lower bound.'),
+  blockedBy: z
+    .string()
+    .optional()
+    .describe(
+      'What the tasks of a `blocked-thread` wait behind, in a few words, such as "a hold in shipping".',
+    ),
+  limitKey: z
+    .string()
+    .optional()
+    .describe('The limit key that has most of a backlog, or most of the part that Spool checked.'),
   group: z
     .string()
     .optional()

@@ -68,7 +68,8 @@ const ofProblems = ({ problems: all, nowMs, lastDeathsMs }: Findings): Alert[] =
     const alert = {
       ...identityOf(first),
       severity: first.severity,
-      isActive: true,
+      // Expiries that have stopped remain as a note.
+      isActive: first.kind !== 'expired-tasks' || first.severity !== 'info',
       problems: outageFirst(problems),
     };
     if (alert.kind !== 'dead-tasks' || problems.some(isHeldByDeath)) return alert;

@@ -107,6 +107,13 @@ describe('Failing attempts', () => {
   });
 });
 
+it('Expiries are over once they are only a note', () => {
+  const at = (second: number) => ({
+    problems: [problem('expired-tasks', { severity: second < 100 ? 'warning' : 'info' })],
+  });
+  expect(play(900, at)).toEqual(['0 +expired-tasks', '130 -expired-tasks']);
+});
+
 describe('A channel', () => {
   it.each([10, 40, 120, 600])('gets a few messages of a problem that flaps every %d s for hours', (half) => {
     const messages = play(20_000, (second) => ({

@@ -2,6 +2,7 @@
 import type { HealthProblem } from '@spool/contracts';
 import { hourMs, isoTime } from '../../shared/time.js';
 import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
+import { presentMs } from '../../store/monitoring/queue-flows.js';
 
 /** A long wait is critical after this time. */
 export const criticalWaitMs = hourMs;
@@ -23,6 +24,17 @@ export const ofQueue = (
  */
 export const isFlowing = ({ pausedSinceMs, openBreaker }: QueueFacts): boolean =>
   pausedSinceMs === null && openBreaker === null;
+
+/**
+ * Whether a queue has recovered from a failure, a death or an expiry that last occurred at `lastAtMs`. Silence alone
+ * proves nothing, because the queue may have had no work, so a task must have completed since.
+ */
+export const hasRecovered = ({ attempts }: QueueFacts, lastAtMs: number, nowMs: number): boolean =>
+  (attempts.lastCompletedAtMs ?? -Infinity) > lastAtMs && nowMs - lastAtMs >= presentMs;
+
+/** When an attempt of a queue last failed, if that is recorded. */
+export const lastFailureMsOf = ({ attempts }: QueueFacts): number | undefined =>
+  attempts.failures?.latest[0]?.atMs;
 
 /** When a problem began. This is never before the queue was created, even if its tasks were scheduled earlier. */
 export const sinceOf = ({ ageMs }: QueueFacts, nowMs: number, lastedMs: number): string =>

@@ -1,12 +1,13 @@
 /** Finds problems related to dead tasks. */
 import type { HealthProblem } from '@spool/contracts';
-import { dyingMs, type ListedError, namedError } from '../../shared/attempt-summary.js';
+import { dyingMs, type ListedError, namedError, streakOf } from '../../shared/attempt-summary.js';
 import { hourMs, isoTime, minuteMs } from '../../shared/time.js';
 import type { ErrorFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
-import { type Check, ofQueue, sumOf } from './check-parts.js';
+import { type Check, hasRecovered, ofQueue, sumOf } from './check-parts.js';
+import { leastFailures, leastOutageMs } from './failing-attempts.js';
 import { counted, errorText, formatCount, inWords, lastErrorText } from './problem-words.js';
 
-/** An error that has not occurred for this long has stopped. */
+/** An error that has not occurred for this long has stopped, even if no task has completed since. */
 const stoppedErrorMs = 10 * minuteMs;
 const recentHours = 2;
 const minRisingDeaths = 3;
@@ -14,29 +15,48 @@ const risingFactor = 2;
 
 const leastOutageDeaths = 5;
 const outageDeathPart = 0.9;
-/**
- * An outage counts as over once a task has completed after the last death, and that death is this old. Otherwise the
- * outage would be reported for the full ten minutes that the deaths stay in the statistics.
- */
-const recoveredAfterMs = minuteMs;
 
-/** Upgrades a `dead-tasks` problem to critical if nearly all of the queue's recently ended tasks died. */
+/**
+ * Counts the failed attempts of an outage that has run out of tasks, or returns 0. Only a completion ends an outage.
+ * This rule takes over when `failing-attempts` has no live task left, or when the deaths leave the ten minutes of `flow`.
+ */
+const unendedFailuresOf = ({ attempts, flow, deadToLookAt }: QueueFacts, diedAtMs: number): number => {
+  const streak = streakOf(attempts.failures, attempts.lastCompletedAtMs);
+  if (streak === null || streak.count < leastFailures || diedAtMs < streak.sinceMs) return 0;
+  const marks = attempts.failures?.latest.filter(({ atMs }) => atMs >= streak.sinceMs) ?? [];
+  const tasks = new Set(marks.map(({ taskId }) => taskId)).size;
+  const hasLasted = tasks > 1 && diedAtMs - streak.sinceMs >= leastOutageMs;
+  const hasOnlyDeaths = Math.min(tasks, deadToLookAt) >= leastOutageDeaths && flow.finished === flow.died;
+  return hasLasted || hasOnlyDeaths ? streak.count : 0;
+};
+
+/** Upgrades a `dead-tasks` problem to critical if the queue completes no tasks, or nearly none. */
 const asOutage = (
-  { name, flow: { died, finished }, attempts, newestDeadAtMs, deadToLookAt }: QueueFacts,
+  queue: QueueFacts,
   error: Pick<ListedError, 'type' | 'message'> | null | undefined,
   nowMs: number,
 ): Partial<Pick<HealthProblem, 'severity' | 'message' | 'numbers'>> => {
+  const { name, flow, attempts, newestDeadAtMs, deadToLookAt } = queue;
   const diedAtMs = Math.max(newestDeadAtMs ?? 0, attempts.failures?.unkeptDeath?.atMs ?? 0);
-  const hasRecovered = (attempts.lastCompletedAtMs ?? 0) > diedAtMs && nowMs - diedAtMs >= recoveredAfterMs;
-  const isOutage = died >= leastOutageDeaths && died >= finished * outageDeathPart && !hasRecovered;
-  if (!isOutage) return {};
-  const completed = finished - died;
+  if (hasRecovered(queue, diedAtMs, nowMs)) return {};
+  const completed = flow.finished - flow.died;
+  const numbers = { deadTasks: deadToLookAt, recentDeaths: flow.died, recentCompletions: completed };
+  if (flow.died >= Math.max(leastOutageDeaths, flow.finished * outageDeathPart))
+    return {
+      severity: 'critical',
+      message:
+        `${counted(flow.died, 'task')} of ${name} died in the last ten minutes, and ` +
+        `${completed === 0 ? 'none' : `only ${formatCount(completed)}`} completed.${lastErrorText(error)}`,
+      numbers,
+    };
+  const failedAttempts = unendedFailuresOf(queue, diedAtMs);
+  if (failedAttempts === 0) return {};
   return {
     severity: 'critical',
     message:
-      `${counted(died, 'task')} of ${name} died in the last ten minutes, and ` +
-      `${completed === 0 ? 'none' : `only ${formatCount(completed)}`} completed.${lastErrorText(error)}`,
-    numbers: { deadTasks: deadToLookAt, recentDeaths: died, recentCompletions: completed },
+      `The last ${counted(failedAttempts, 'attempt')} of ${name} failed. A task died ` +
+      `${inWords(Math.max(0, nowMs - diedAtMs))} ago, and none has completed since.${lastErrorText(error)}`,
+    numbers: { ...numbers, failedAttempts },
   };
 };
 
@@ -105,7 +125,7 @@ const isResolved = ({ group: { resolvedAtMs, lastSeenAtMs } }: ErrorFacts): bool
 /**
  * An error is rising if it still occurs, and it killed more than twice the usual number of tasks in the last two hours.
  */
-export const findRisingErrors: Check = ({ errors, nowMs }) =>
+export const findRisingErrors: Check = ({ errors, queues, nowMs }) =>
   errors.flatMap((error) => {
     const { group, deathsPerHour } = error;
     const recent = sumOf(deathsPerHour.slice(-recentHours), Number);
@@ -113,6 +133,8 @@ export const findRisingErrors: Check = ({ errors, nowMs }) =>
     const usual = (sumOf(before, Number) / Math.max(1, before.length)) * recentHours;
     const isRising = recent >= minRisingDeaths && recent > usual * risingFactor;
     if (!isRising || isResolved(error) || nowMs - group.lastSeenAtMs > stoppedErrorMs) return [];
+    if (queues.some((queue) => queue.id === group.queueId && hasRecovered(queue, group.lastSeenAtMs, nowMs)))
+      return [];
     return ofGroup(error, {
       kind: 'rising-error',
       severity: 'critical',

@@ -4,12 +4,13 @@ import { type Streak, streakOf } from '../../shared/attempt-summary.js';
 import { isoTime, minuteMs, secondMs } from '../../shared/time.js';
 import type { FailingTask, FailingWork } from '../../store/monitoring/failing-tasks.js';
 import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
-import { type Check, ofQueue, sumOf } from './check-parts.js';
+import { noFlow } from '../../store/monitoring/queue-flows.js';
+import { type Check, hasRecovered, lastFailureMsOf, ofQueue, sumOf } from './check-parts.js';
 import { counted, formatCount, inWords, lastErrorText } from './problem-words.js';
 
-const leastFailures = 5;
+export const leastFailures = 5;
 /** Failures are a problem only after this time, because retries get over a shorter outage by themselves. */
-const leastOutageMs = 30 * secondMs;
+export const leastOutageMs = 30 * secondMs;
 /**
  * How long a single task must keep failing before it is reported, since it may just be one bad task. It can be reported
  * sooner if other tasks may be waiting behind it in a thread.
@@ -72,10 +73,16 @@ const everyAttemptFails: Rule = (queue, work, nowMs) => {
   return { severity: isOfSeveral ? 'critical' : 'warning', count, sinceMs, text, task };
 };
 
-/**
- * Finds a queue in which most attempts fail. For a busy queue only the last few minutes count, so that the problem
- * appears and clears quickly.
- */
+/** Whether the failures of a queue have stopped, or are at most half of its present attempts. */
+const succeedsAgain = (queue: QueueFacts, { lastAtMs }: FailingTask, nowMs: number): boolean => {
+  const { failed, finished, died } = queue.flow.present ?? noFlow;
+  return (
+    finished - died >= Math.max(leastAttempts, failed) ||
+    hasRecovered(queue, Math.max(lastAtMs, lastFailureMsOf(queue) ?? 0), nowMs)
+  );
+};
+
+/** Finds a queue in which most attempts fail. For a busy queue only the last two minutes count. */
 const mostAttemptsFail: Rule = (queue, { tasks, periods }, nowMs) => {
   const period = periods.find(({ failed, completed }) => failed + completed >= leastAttempts);
   const [task] = tasks;
@@ -85,7 +92,8 @@ const mostAttemptsFail: Rule = (queue, { tasks, periods }, nowMs) => {
   const isLasting =
     lastFailureAtMs - firstFailureAtMs >= leastOutageMs ||
     tasks.some(({ firstAtMs }) => nowMs - firstAtMs >= leastOutageMs);
-  if (failed < (failed + completed) * mostPart || !isLasting) return null;
+  if (failed < (failed + completed) * mostPart || !isLasting || succeedsAgain(queue, task, nowMs))
+    return null;
   const text = `Most attempts of ${queue.name} fail: ${formatCount(failed)} of the last ${formatCount(failed + completed)}.`;
   return { severity: 'warning', count: failed, sinceMs, text, task };
 };
@@ -101,7 +109,7 @@ const taskKeepsFailing: Rule = (queue, work, nowMs) => {
   if (task === undefined) return null;
   const text =
     `Task ${task.id} of ${queue.name} first failed ${inWords(nowMs - task.firstAtMs)} ago, and has not completed ` +
-    `after ${counted(task.failures, 'attempt')}.${others.length > 0 ? ' Other tasks fail too.' : ''}`;
+    `after ${counted(task.failures, 'attempt')}.${others.length > 0 ? ' Other tasks have failed too.' : ''}`;
   return { severity: 'warning', count: task.failures, sinceMs: task.firstAtMs, text, task };
 };
 

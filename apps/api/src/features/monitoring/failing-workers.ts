@@ -2,7 +2,8 @@
 import type { HealthProblem } from '@spool/contracts';
 import { minuteMs } from '../../shared/time.js';
 import { type AttemptCounts, otherWorkers, type WorkerFacts } from '../../store/leases/worker-attempts.js';
-import { type Check, sinceOf, sumOf } from './check-parts.js';
+import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
+import { type Check, hasRecovered, lastFailureMsOf, sinceOf, sumOf } from './check-parts.js';
 import { formatCount } from './problem-words.js';
 
 const leastAttempts = 10;
@@ -14,6 +15,7 @@ const factor = 3;
  */
 const leastStandardErrors = 4;
 const stoppedMs = 5 * minuteMs;
+const missedFailures = 3;
 /** At most this many failing workers are examined per queue, because each is compared with all other workers. */
 const mostSuspects = 20;
 
@@ -73,11 +75,21 @@ const isSuspect = ({ workerId, whole, recent, lastAtMs }: WorkerFacts, nowMs: nu
   (attemptsOf(recent) === 0 || shareOf(recent) >= leastShare) &&
   [whole, recent].some(failsOften);
 
+/**
+ * Whether a worker has stopped failing. Its attempts are counted by the minute, so the queue's last failure can be the
+ * closer bound. A worker with slow attempts must also have left out `missedFailures` at its usual interval.
+ */
+const hasStoppedFailing = (worker: WorkerFacts, queue: QueueFacts, nowMs: number): boolean => {
+  const lastAtMs = Math.min(worker.lastAtMs + minuteMs, lastFailureMsOf(queue) ?? Infinity);
+  const intervalMs = (lastAtMs - (worker.firstFailureAtMs ?? lastAtMs)) / worker.whole.failed;
+  return hasRecovered(queue, lastAtMs, nowMs) && nowMs - lastAtMs > intervalMs * missedFailures;
+};
+
 export const findFailingWorkers: Check = ({ queues, nowMs }) =>
   queues.flatMap((queue) => {
     const { workerAttempts: workers = [] } = queue;
     const suspects = workers
-      .filter((worker) => isSuspect(worker, nowMs))
+      .filter((worker) => isSuspect(worker, nowMs) && !hasStoppedFailing(worker, queue, nowMs))
       .sort((left, right) => shareOf(right.whole) - shareOf(left.whole));
     return suspects.slice(0, mostSuspects).flatMap((worker): HealthProblem | [] => {
       const found = compare(worker, workers, 'whole') ?? compare(worker, workers, 'recent');

@@ -9,7 +9,7 @@ const pageSize = 200;
  * took, multiplied by this factor.
  */
 const freshFactor = 100;
-const maxFreshMs = 60_000;
+const maxFreshMs = 40_000;
 
 /** Finds stored schedules whose timing rules (`specs`) no longer pass validation. */
 export class InvalidSchedules {

@@ -1,6 +1,6 @@
 /** Finds work that never gets done: tasks that expire, and enqueues that a full queue refuses. */
 import { secondMs } from '../../shared/time.js';
-import { type Check, ofQueue, sinceOf } from './check-parts.js';
+import { type Check, hasRecovered, ofQueue, sinceOf } from './check-parts.js';
 import { counted, formatCount } from './problem-words.js';
 
 const leastExpiries = 10;
@@ -14,11 +14,12 @@ export const findExpiredTasks: Check = ({ queues, nowMs }) =>
   queues.flatMap((queue) => {
     if (queue.expiries === undefined || queue.expiries.count < leastExpiries) return [];
     const { count, sinceMs } = queue.expiries;
+    const isOver = hasRecovered(queue, queue.flow.lastExpiryAtMs ?? sinceMs, nowMs);
     return ofQueue(queue, {
       kind: 'expired-tasks',
-      severity: 'warning',
+      severity: isOver ? 'info' : 'warning',
       since: sinceOf(queue, nowMs, nowMs - sinceMs),
-      message: `${counted(count, 'task')} of ${queue.name} expired in the last hour.`,
+      message: `${counted(count, 'task')} of ${queue.name} expired in the last hour.${isOver ? ' The expiries have stopped.' : ''}`,
       numbers: { expired: count },
     });
   });

@@ -52,7 +52,7 @@ const ofBlockedThread: Rule = ({ numbers, subject, queue }, own, { facts, byQueu
   if (blocker === undefined || there === undefined || blocker.state === 'overridden') return undefined;
   if (blocker.state === 'held') return there.holds;
   if (blocker.state === 'not-due') return there.retries;
-  return blocker.state === 'running-long' ? there.longRuns : there.standstill;
+  return blocker.state === 'running-long' ? there.longRuns : (there.standstill ?? there.backlog);
 };
 
 /** Blames dead tasks on the queue's outage, unless the tasks began dying before the outage. */
@@ -78,7 +78,8 @@ const rules: Partial<Record<HealthProblemKind, Rule>> = {
   'expired-tasks': (_, own) => own.standstill ?? own.backlog,
   'held-threads': (problem, ...rest) =>
     problem.numbers['deaths'] === 0 ? undefined : ofDeaths(problem, ...rest),
-  'dead-tasks': ofDeaths,
+  'dead-tasks': (problem, own, scene) =>
+    problem.severity === 'critical' ? own.outage : ofDeaths(problem, own, scene),
   'rising-error': ofError,
   'regressed-error': ofError,
 };

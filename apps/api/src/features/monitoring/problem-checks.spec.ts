@@ -19,7 +19,7 @@ const queueWith = (given: Partial<QueueFacts>): QueueFacts => ({
   pausedSinceMs: null,
   pauseReason: null,
   openBreaker: null,
-  flow: { enqueued: 0, finished: 0, waitP95Ms: null },
+  flow: { enqueued: 0, finished: 0 },
   runP95Ms: null,
   bounds: leaseBoundsOf(null, 30_000),
   deadToLookAt: 0,
@@ -47,6 +47,16 @@ const errorWith = (given: Partial<ErrorFacts['group']>, ...lastHours: number[]):
     ...given,
   },
   deathsPerHour: [...Array.from({ length: 24 - lastHours.length }, () => 1), ...lastHours],
+});
+
+/** The last ten attempts have failed, over two minutes. */
+const attemptsWith = (failedAgoMs: number, completedAgoMs: number) => ({
+  ...noAttempts,
+  lastCompletedAtMs: nowMs - completedAgoMs,
+  failures: {
+    streak: { count: 10, sinceMs: nowMs - failedAgoMs - 2 * minuteMs },
+    latest: ['1', '2'].map((taskId) => ({ taskId, atMs: nowMs - failedAgoMs })),
+  },
 });
 
 const problemsOf = (facts: Partial<ProblemFacts>) =>
@@ -89,41 +99,37 @@ describe('A queue', () => {
     ['has only busy workers', { workers: 0, tasks: { ...queueWith({}).tasks, in_progress: 2 } }, []],
     ['has a type without a worker', { unhandledTasks: 3 }, ['no-workers warning']],
     ['has such a type for moments', { unhandledTasks: 3, oldestReadyAgeMs: 20_000 }, []],
-    ['keeps up', { flow: { enqueued: 100, finished: 95, waitP95Ms: 2_000 } }, []],
+    ['keeps up', { flow: { enqueued: 100, finished: 95 } }, []],
     [
       'falls behind',
-      { flow: { enqueued: 190, finished: 75, waitP95Ms: 58 * minuteMs } },
+      { oldestReadyAgeMs: 58 * minuteMs, flow: { enqueued: 190, finished: 75 } },
       ['falling-behind warning'],
     ],
     [
       'falls behind by an hour',
-      { flow: { enqueued: 190, finished: 0, waitP95Ms: 2 * hourMs } },
+      { oldestReadyAgeMs: hourMs, flow: { enqueued: 190, finished: 0 } },
       ['falling-behind critical'],
     ],
-    [
-      'grows although nothing is late',
-      { oldestReadyAgeMs: 0, flow: { enqueued: 90, finished: 0, waitP95Ms: 9 } },
-      [],
-    ],
+    ['grows although nothing is late', { oldestReadyAgeMs: 0, flow: { enqueued: 90, finished: 0 } }, []],
     [
       'gets many members that are due much later',
       {
         tasks: { ...queueWith({}).tasks, ready: 1, waiting: 8_500 },
-        flow: { enqueued: 20_000, finished: 90, waitP95Ms: 9 },
+        flow: { enqueued: 20_000, finished: 90 },
       },
       [],
     ],
     [
-      'falls behind in one thread',
-      {
-        tasks: { ...queueWith({}).tasks, ready: 1, waiting: 8_500 },
-        flow: { enqueued: 20_000, finished: 90, waitP95Ms: 2 * minuteMs },
-      },
-      ['falling-behind warning'],
+      'is catching up',
+      { flow: { enqueued: 190, finished: 20, present: { enqueued: 0, finished: 20, spanMs: 40_000 } } },
+      [],
     ],
     [
-      'waits in its threads',
-      { oldestReadyAgeMs: 0, flow: { enqueued: 9, finished: 9, waitP95Ms: 6 * minuteMs } },
+      'catches up with old tasks',
+      {
+        oldestReadyAgeMs: 6 * minuteMs,
+        flow: { enqueued: 190, finished: 20, present: { enqueued: 0, finished: 20, spanMs: 40_000 } },
+      },
       ['long-wait warning'],
     ],
     [
@@ -150,10 +156,24 @@ describe('A queue', () => {
   });
 });
 
-it('A long wait names only the time that its histogram proves', () => {
-  const queues = [queueWith({ flow: { enqueued: 9, finished: 9, waitP95Ms: 14 * minuteMs } })];
-  expect(problemsOf({ queues })[0]?.message).toContain('waited for more than 5 min.');
-});
+it.each([
+  ['ready', 2, 0, 900, ['falling-behind warning']],
+  ['running', 6, 0, 5, ['long-wait warning']],
+  ['running', 6, 6, 5, []],
+  ['held', 6, 0, 900, []],
+  ['overridden', 6, 0, 900, []],
+])(
+  'Tasks behind a %s task of their queue for %i minutes, whose run has taken %i: %i lead to %j',
+  (...[state, minutes, runMinutes, waiting, kinds]) => {
+    const tasks = { ...queueWith({}).tasks, ready: 0, waiting };
+    const queues = [
+      queueWith({ tasks, oldestReadyAgeMs: 0, flow: { enqueued: 90 + waiting, finished: 90 } }),
+    ];
+    const blocker = { queueId: 1, state, atMs: nowMs - runMinutes * minuteMs };
+    const stalls = [{ queueId: 1, dueAtMs: nowMs - minutes * minuteMs, waiting, limitKeys: [], blocker }];
+    expect(kindsOf({ queues, stalls })).toEqual(kinds);
+  },
+);
 
 describe('A retry that blocks its thread', () => {
   it.each([
@@ -187,6 +207,30 @@ describe('An error', () => {
   });
 });
 
+it.each([
+  [30_000, 0, ['rising-error critical']],
+  [45_000, 0, []],
+  [45_000, hourMs, ['rising-error critical']],
+])('An error of %i ms ago, with a completion %i ms ago, is %j', (agoMs, completedAgoMs, kinds) => {
+  const queues = [queueWith({ attempts: attemptsWith(agoMs, completedAgoMs) })];
+  expect(kindsOf({ queues, errors: [errorWith({ lastSeenAtMs: nowMs - agoMs }, 4, 9)] })).toEqual(kinds);
+});
+
+it.each([
+  [0, ['failing-attempts warning']],
+  [100, []],
+])('Most attempts have failed, and %i have just completed: %j', (finished, kinds) => {
+  const task = { id: '1', failures: 1, firstAtMs: nowMs - minuteMs, lastAtMs: nowMs - 1 };
+  const periods = [
+    { failed: 900, completed: 100, firstFailureAtMs: nowMs - minuteMs, lastFailureAtMs: nowMs },
+  ];
+  const failing = new Map([
+    [1, { tasks: [task, task], errors: new Map(), lastCompletedAtMs: nowMs, periods }],
+  ]);
+  const queues = [queueWith({ flow: { present: { finished, died: 0, failed: 5 } } })];
+  expect(kindsOf({ queues, failing })).toEqual(kinds);
+});
+
 describe('A late schedule', () => {
   it('is critical from five minutes on, and is hidden with its queue', () => {
     const lateSchedules = [4, 5].map((minutes) => ({
@@ -206,7 +250,7 @@ it.each([
   [2, 2],
   [60, 10],
 ])('A queue of %d minutes falls behind by the flow of %d minutes', (ageMinutes, minutes) => {
-  const flow = { enqueued: 100, finished: 5, waitP95Ms: null };
+  const flow = { enqueued: 100, finished: 5 };
   const queues = [queueWith({ ageMs: ageMinutes * minuteMs, flow })];
   expect(problemsOf({ queues })).toMatchObject([
     {
@@ -217,7 +261,7 @@ it.each([
 });
 
 it('A batch that ends before its last task has waited for five minutes is no problem', () => {
-  const flow = { enqueued: 40, finished: 20, waitP95Ms: null };
+  const flow = { enqueued: 40, finished: 20 };
   expect(problemsOf({ queues: [queueWith({ ageMs: 2 * minuteMs, flow })] })).toEqual([]);
 });
 
@@ -236,6 +280,7 @@ describe('A paused operation', () => {
     id: '7',
     action: 'restart',
     queues: ['mail', 'orders'],
+    pendingByQueue: new Map(),
     canary: null,
     lastActiveAtMs: nowMs,
   };
@@ -325,6 +370,17 @@ describe('A failing worker', () => {
   });
 
   it.each([
+    [907, []],
+    [10, ['failing-worker warning']],
+  ])('with %i failures in eight minutes, and none for 45 s, is %j', (failed, kinds) => {
+    const queue = queueWith({
+      workerAttempts: [worker('a', failed, 0), good],
+      attempts: attemptsWith(45_000, 0),
+    });
+    expect(kindsOf({ queues: [queue] })).toEqual(kinds);
+  });
+
+  it.each([
     ['is alone', [worker('a', 907, 0)]],
     ['has failed nine times', [worker('a', 9, 0), good]],
     ['may be unlucky', [worker('a', 10, 20), worker('b', 3, 27)]],
@@ -342,6 +398,19 @@ describe('A failing worker', () => {
 
 describe('The deaths of a queue', () => {
   it.each([
+    [minuteMs, 4 * minuteMs, { finished: 500, died: 39 }, 'critical'],
+    [hourMs, 2 * hourMs, { finished: 0, died: 0 }, 'critical'],
+    [minuteMs, 0, { finished: 500, died: 39 }, 'warning'],
+  ])(
+    'stay an outage without arrivals, until a task completes: %#',
+    (...[agoMs, completedAgoMs, flow, severity]) => {
+      const attempts = attemptsWith(agoMs, completedAgoMs);
+      const queue = queueWith({ flow, attempts, deadToLookAt: 39, newestDeadAtMs: nowMs - agoMs });
+      expect(problemsOf({ queues: [queue] })).toMatchObject([{ kind: 'dead-tasks', severity }]);
+    },
+  );
+
+  it.each([
     { died: 5, completed: 0, severity: 'critical' },
     { died: 90, completed: 10, severity: 'critical' },
     { died: 4, completed: 0, severity: 'warning' },
@@ -352,7 +421,7 @@ describe('The deaths of a queue', () => {
     'are compared with its completions: %j',
     ({ died, completed, diedAgoMs = 1_000, completedAgoMs = 0, severity }) => {
       const queue = queueWith({
-        flow: { enqueued: 0, finished: died + completed, died, waitP95Ms: null },
+        flow: { enqueued: 0, finished: died + completed, died },
         deadToLookAt: died,
         newestDeadAtMs: nowMs - diedAgoMs,
         attempts: { ...noAttempts, lastCompletedAtMs: nowMs - completedAgoMs },

@@ -7,6 +7,7 @@ import {
 } from '@spool/contracts';
 import { isoTime } from '../../shared/time.js';
 import type { ProblemFacts } from '../../store/monitoring/problem-facts.js';
+import { findFallingBehind, findLockedLimits, findLongWaits } from './backlog-problems.js';
 import type { Check } from './check-parts.js';
 import { findDeadTasks, findRegressedErrors, findRisingErrors, findUnkeptDeaths } from './death-problems.js';
 import { findFailingAttempts } from './failing-attempts.js';
@@ -23,9 +24,6 @@ import { findLostCommits } from './lost-commits.js';
 import { findStoppedOperations } from './operation-problems.js';
 import { findRestrictedKeys } from './override-problems.js';
 import {
-  findFallingBehind,
-  findLockedLimits,
-  findLongWaits,
   findNoWorkers,
   findOpenBreakers,
   findPauses,

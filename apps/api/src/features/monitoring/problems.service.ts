@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { type HealthProblem, type HealthProblemQuery, type HealthProblems, limits } from '@spool/contracts';
+import { longWaitMs } from '@spool/thread-engine';
 import { LeaseGrace } from '../../core/lease-grace.js';
 import type { ProblemFactsSource, ThreadFacts } from '../../core/problem-facts-source.js';
 import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
@@ -18,10 +19,11 @@ import {
   type ProblemFacts,
   type QueueFacts,
   readProblemFacts,
-  readRunP95,
 } from '../../store/monitoring/problem-facts.js';
+import { readP95 } from '../../store/monitoring/queue-flows.js';
 import { RoomWatch } from '../../store/monitoring/room-watch.js';
 import { findQueue, listQueues, type QueueRecord } from '../../store/queues/queues.js';
+import { withBacklogDetails } from './backlog-details.js';
 import { InvalidSchedules } from './invalid-schedules.js';
 import { leaseBoundsOf } from './lease-problems.js';
 import { LockedLimits } from './locked-limits.js';
@@ -64,7 +66,10 @@ export class ProblemFactsCache implements ProblemFactsSource {
 
   async readPromptly(): Promise<ThreadFacts> {
     const fresh = await Promise.race([this.read(), pause(times.promptFactsMs, null, { ref: false })]);
-    return fresh ?? this.lastWithin(fallbackAgeMs) ?? noFacts;
+    const facts = fresh ?? this.lastWithin(fallbackAgeMs);
+    if (facts === null) return noFacts;
+    // The list of threads reads each stalled thread again, and a short wait makes no thread stuck.
+    return { ...facts, stalls: facts.stalls.filter(({ dueAtMs }) => facts.nowMs - dueAtMs > longWaitMs) };
   }
 
   /** The facts of the last read; null if they are older than `ageMs`. */
@@ -92,7 +97,9 @@ export class ProblemFactsCache implements ProblemFactsSource {
     const lockedMs = await this.lockedLimits.read(this.database, records, stored.queues);
     const queues = stored.queues.map((queue) => ({ ...queue, limitsLockedMs: lockedMs.get(queue.id) }));
     const found = { ...stored, queues, leases, invalidSchedules, oldestTransaction };
-    const facts = await this.database.read((sql) => withRootCauses(sql, found));
+    const facts = await this.database.read(async (sql) =>
+      withBacklogDetails(sql, await withRootCauses(sql, found)),
+    );
     this.latest = { facts, atMs: performance.now() };
     return facts;
   }
@@ -106,9 +113,9 @@ export class ProblemFactsCache implements ProblemFactsSource {
     for (const { id, tasks, runP95Ms } of this.latest?.facts.queues ?? [])
       if (runP95Ms === null && tasks.in_progress > 0) this.usualRuns.delete(id);
     const stale = [...ids].filter((id) => (this.usualRuns.get(id)?.freshUntilMs ?? 0) <= nowMs);
-    const found = await this.database.read((sql) => readRunP95(sql, stale));
-    for (const [id, p95Ms] of found)
-      this.usualRuns.set(id, { p95Ms, freshUntilMs: nowMs + usualRunsFreshMs });
+    const found = await this.database.read((sql) => readP95(sql, 'run', stale));
+    for (const id of stale)
+      this.usualRuns.set(id, { p95Ms: found.get(id) ?? null, freshUntilMs: nowMs + usualRunsFreshMs });
   }
 }
 

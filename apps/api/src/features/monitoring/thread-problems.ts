@@ -1,10 +1,16 @@
 /** Finds due tasks that are stuck in their threads, for example behind a hold or a task that cannot start. */
 import type { HealthProblem } from '@spool/contracts';
 import { longPauseMs, longWaitMs } from '@spool/thread-engine';
-import { groupBy, indexBy } from '../../shared/collections.js';
+import { groupBy } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
 import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
-import type { Blocker, StalledThread } from '../../store/monitoring/stalled-threads.js';
+import {
+  type Blocker,
+  isCrowded,
+  lateMs,
+  type StalledThread,
+} from '../../store/monitoring/stalled-threads.js';
+import { waitMsOf } from './backlogs.js';
 import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf, sumOf } from './check-parts.js';
 import { authorText } from './override-problems.js';
 import { counted, formatCount, inWords } from './problem-words.js';
@@ -61,20 +67,31 @@ export const findBlockingRetries: Check = ({ retries, queues, nowMs }) =>
 
 const threadKeyOf = ({ id, scopeQueueId }: StalledThread['thread']): string => `${scopeQueueId} ${id}`;
 
-/** Whether a stalled thread needs to be reported: it has waited long, and no other problem in its queue covers it. */
+/** Whether no other problem in the queue of a stalled thread covers it. */
 const isUntold = (
-  { queueId, thread, blocker, dueAtMs }: StalledThread,
+  { queueId, thread, blocker }: StalledThread,
   queue: QueueFacts,
-  { nowMs, retries }: ProblemFacts,
-): boolean => {
-  if (nowMs - dueAtMs <= (queue.pausedSinceMs === null ? longWaitMs : longPauseMs)) return false;
-  if (blocker.queueId === queueId)
-    return (
-      blocker.state === 'not-due' &&
-      !(isFlowing(queue) && retries.some((retry) => threadKeyOf(retry.thread) === threadKeyOf(thread)))
-    );
-  // Waiting behind a task that is running normally is fine, unless the wait was already long when that task started.
-  return blocker.state !== 'running' || blocker.atMs - dueAtMs > longWaitMs;
+  { retries }: ProblemFacts,
+): boolean =>
+  blocker.queueId !== queueId ||
+  (blocker.state === 'not-due' &&
+    !(isFlowing(queue) && retries.some((retry) => threadKeyOf(retry.thread) === threadKeyOf(thread))));
+
+/** These blockers do not pass in the ordinary course of work, so a note names them before the wait is long. */
+const standstills = new Set<Blocker['state']>(['held', 'paused', 'overridden', 'open-breaker']);
+
+/** The severity of a stalled thread, or null if its wait is too short to report. */
+const severityOf = (
+  stall: StalledThread,
+  queue: QueueFacts,
+  nowMs: number,
+): HealthProblem['severity'] | null => {
+  const waitMs = waitMsOf(stall, nowMs);
+  const { state } = stall.blocker;
+  if (queue.pausedSinceMs !== null && waitMs <= longPauseMs) return null;
+  if (waitMs <= longWaitMs) return waitMs >= lateMs && standstills.has(state) ? 'info' : null;
+  if (state === 'overridden') return 'info';
+  return waitMs >= criticalWaitMs ? 'critical' : 'warning';
 };
 
 const overriddenText = ({ key }: Partial<NonNullable<Blocker['named']>>): string =>
@@ -109,52 +126,66 @@ const blockerText = ({ blocker }: StalledThread, nowMs: number): string => {
 const namedTaskIdOf = ({ blocker: { state, named }, taskId }: StalledThread): string =>
   state === 'held' || named === null ? taskId : named.taskId;
 
-const isDeliberate = ({ blocker }: StalledThread): boolean => blocker.state === 'overridden';
+const causes: Readonly<Record<Blocker['state'], string>> = {
+  held: 'a hold',
+  paused: 'a pause',
+  overridden: 'a paused or limited key',
+  'open-breaker': 'an open breaker',
+  'no-workers': 'tasks without a worker',
+  ready: 'a backlog',
+  running: 'a backlog',
+  'not-due': 'a retry or a delay',
+  'running-long': 'a long run',
+};
 
-/**
- * Finds stalled threads, and groups them by the queue of the waiting task and the queue of whatever blocks it. Each
- * group becomes one problem, which names the thread that has waited longest.
- */
+/** What blocks a thread, in a few words that hold for every thread with that cause. */
+const causeOf = ({ blocker: { state, queueId, named } }: StalledThread): string => {
+  const cause =
+    named?.key === undefined ? causes[state] : `a ${named.key.isPause ? 'paused' : 'limited'} key`;
+  return queueId === 0 ? cause : `${cause} in ${named?.queue ?? 'another queue'}`;
+};
+
+/** The problem of threads with one cause. It names the thread that has waited longest, and counts them all. */
+const ofStalls = (alike: readonly StalledThread[], queue: QueueFacts, nowMs: number): HealthProblem | [] => {
+  const [stall] = alike.toSorted((left, right) => waitMsOf(right, nowMs) - waitMsOf(left, nowMs));
+  if (stall === undefined) return [];
+  const severity = severityOf(stall, queue, nowMs);
+  if (severity === null) return [];
+  const waitMs = nowMs - stall.dueAtMs;
+  const waiting = sumOf(alike, (one) => one.waiting);
+  const [isAtLeast, blockedBy] = [isCrowded(queue), causeOf(stall)];
+  const bound = isAtLeast ? 'At least ' : '';
+  const more =
+    alike.length === 1
+      ? ''
+      : ` ${bound}${counted(alike.length - 1, 'more thread waits', 'more threads wait')} behind ${blockedBy}.`;
+  return {
+    kind: 'blocked-thread',
+    severity,
+    since: sinceOf(queue, nowMs, waitMs),
+    queue: queue.name,
+    subject: {
+      type: 'thread',
+      id: stall.thread.id,
+      scope: stall.thread.scopeQueueId === 0 ? null : queue.name,
+    },
+    taskId: namedTaskIdOf(stall),
+    message:
+      `Thread ${stall.thread.id} is blocked by ${blockerText(stall, nowMs)}.${more} ` +
+      `${bound}${counted(waiting, 'task')} of ${queue.name} ${waiting === 1 ? 'has' : 'have'} waited for up to ${inWords(waitMs)}.`,
+    numbers: { waiting, threads: alike.length, waitMs },
+    blockedBy,
+    ...(isAtLeast ? { isAtLeast } : {}),
+  };
+};
+
+/** Finds stalled threads. The queue of the waiting tasks gets one problem for each cause, the oldest first. */
 export const findStalledThreads: Check = (facts) => {
-  const { nowMs } = facts;
-  const queues = indexBy(facts.queues, ({ id }) => id);
-  const untold = facts.stalls
-    .flatMap((stall) => {
-      const queue = queues.get(stall.queueId);
-      return queue !== undefined && isUntold(stall, queue, facts) ? { stall, queue } : [];
+  const byQueue = groupBy(facts.stalls, ({ queueId }) => queueId);
+  return facts.queues
+    .flatMap((queue) => {
+      const untold = (byQueue.get(queue.id) ?? []).filter((stall) => isUntold(stall, queue, facts));
+      return [...groupBy(untold, causeOf).values()].flatMap((alike) => ofStalls(alike, queue, facts.nowMs));
     })
-    .sort((left, right) => left.stall.dueAtMs - right.stall.dueAtMs);
-  const alike = groupBy(
-    untold,
-    ({ stall }) => `${stall.queueId} ${isDeliberate(stall)} ${stall.blocker.named?.queue ?? ''}`,
-  );
-  return [...alike.values()].flatMap(([first, ...others]): HealthProblem[] => {
-    if (first === undefined) return [];
-    const { stall, queue } = first;
-    const waitMs = nowMs - stall.dueAtMs;
-    const waiting = sumOf([first, ...others], (one) => one.stall.waiting);
-    const more =
-      others.length === 0
-        ? ''
-        : ` ${counted(others.length, 'more thread is', 'more threads are')} blocked too.`;
-    const severity = waitMs >= criticalWaitMs ? 'critical' : 'warning';
-    return [
-      {
-        kind: 'blocked-thread',
-        severity: isDeliberate(stall) ? 'info' : severity,
-        since: sinceOf(queue, nowMs, waitMs),
-        queue: queue.name,
-        subject: {
-          type: 'thread',
-          id: stall.thread.id,
-          scope: stall.thread.scopeQueueId === 0 ? null : queue.name,
-        },
-        taskId: namedTaskIdOf(stall),
-        message:
-          `Thread ${stall.thread.id} is blocked by ${blockerText(stall, nowMs)}.${more} ` +
-          `${counted(waiting, 'task')} of ${queue.name} ${waiting === 1 ? 'has' : 'have'} waited for up to ${inWords(waitMs)}.`,
-        numbers: { waiting, threads: others.length + 1, waitMs },
-      },
-    ];
-  });
+    .sort((left, right) => Date.parse(left.since) - Date.parse(right.since));
 };

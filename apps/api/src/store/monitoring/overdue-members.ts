@@ -7,12 +7,13 @@ import { selectEach } from '../sql/statements.js';
 /** A task begins to wait when it is enqueued or becomes due, whichever is later. */
 export const waitStart = 'GREATEST(scheduled_at, enqueued_at)';
 /** The columns of a {@link MemberRow}. */
-export const memberColumns = `id, queue_id, thread_key, ${waitStart} AS since`;
+export const memberColumns = `id, queue_id, thread_key, limit_key, ${waitStart} AS since`;
 
 export interface MemberRow {
   readonly id: string;
   readonly queue_id: number;
   readonly thread_key: Buffer;
+  readonly limit_key: Buffer | null;
   readonly since: Date;
 }
 
@@ -29,7 +30,7 @@ const fromWaitingAfter = `FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = 
  * queue are left out: they are an ordinary backlog, which other problem checks report.
  */
 const selectStalled = `(
-  SELECT w.id, w.queue_id, w.thread_key, w.since FROM (SELECT ${memberColumns} ${fromWaitingAfter} LIMIT ?) w
+  SELECT w.id, w.queue_id, w.thread_key, w.limit_key, w.since FROM (SELECT ${memberColumns} ${fromWaitingAfter} LIMIT ?) w
   STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = w.thread_key
   LEFT JOIN tasks f FORCE INDEX (PRIMARY) ON f.id = t.front_task_id
   LEFT JOIN thread_holds h FORCE INDEX (PRIMARY) ON h.thread_key = t.thread_key

@@ -2,28 +2,21 @@ import { limits, type QueuePush, type RootCause } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { OpenTransaction } from '../../database/server/open-transactions.js';
 import { type AttemptSummary, type ListedError, noAttempts } from '../../shared/attempt-summary.js';
-import { dayMs, hourMs } from '../../shared/time.js';
+import { hourMs } from '../../shared/time.js';
 import { type ChannelFailure, readChannelFailures } from '../alerts/alert-channels.js';
 import { type BlockedJoin, readBlockedJoins } from '../joins/blocked-joins.js';
 import { type BlockingRetry, readBlockingRetries } from './blocking-retries.js';
 import { readDeathCauses } from '../dead-tasks/death-errors.js';
-import { readSketches, type Sketches } from './duration-sketches.js';
 import { type ErrorGroupRecord, readActiveErrorGroups, readGroupHours } from '../dead-tasks/error-groups.js';
 import { type FailingWork, readFailingWork } from './failing-tasks.js';
 import { lateSeconds, type QueueNumbers, readInstallationNumbers } from './installation-numbers.js';
 import { type LeaseBounds, type LeaseFacts, mostLeases, readLongLeases } from './long-leases.js';
 import { type KeyRestriction, readRestrictions, readRestrictionsOfTasks } from './overridden-tasks.js';
 import type { WaitingWalk } from './overdue-members.js';
-import { type PausedOperation, readPausedOperations } from '../operations/paused-operations.js';
 import { type PushRefusal, readRefusals } from '../push/push-targets.js';
 import { type Expiries, type Filling, readExpiries, readFillings } from './queue-losses.js';
-import {
-  emptyHistogram,
-  type Histogram,
-  quantileOf,
-  type StatisticsWidth,
-  statisticsWidths,
-} from './queue-stats.js';
+import { noFlow, type QueueFlow, readFlows } from './queue-flows.js';
+import type { ReadyKeys } from './ready-keys.js';
 import { type LostCommits, readLostCommits } from '../failover/primary-server.js';
 import { listQueues, pausedSinceMs, type QueueRecord } from '../queues/queues.js';
 import { readRecentAttempts } from './recent-attempts.js';
@@ -32,6 +25,7 @@ import { type LateSchedule, readLateSchedules } from '../schedules/schedules.js'
 import { readSlowQueues, type SlowQueue } from '../claim/slow-queues.js';
 import { readClock } from '../sql/clock.js';
 import { readStalledThreads, type StalledThread } from './stalled-threads.js';
+import { readStoppedOperations, type StoppedOperation } from './stopped-operations.js';
 import { type ReadySuspect, readWaitingSuspects } from './waiting-suspects.js';
 import { readWorkerFacts, type WorkerFacts } from '../leases/worker-attempts.js';
 
@@ -41,16 +35,6 @@ export interface InvalidSchedule {
   readonly queueId: number;
   readonly updatedAtMs: number;
   readonly reason: string;
-}
-
-/** A queue's throughput over the last ten minutes. */
-export interface QueueFlow {
-  readonly enqueued: number;
-  /** The tasks that completed or died. */
-  readonly finished: number;
-  readonly died: number;
-  /** Null when no task was dequeued. */
-  readonly waitP95Ms: number | null;
 }
 
 /** The data used to detect a queue's problems. Here `tasks.ready` excludes the tasks of `overridden.ignored`. */
@@ -76,6 +60,9 @@ export interface QueueFacts extends Pick<
   /** Set while a replica refuses the address that the queue pushes to. */
   readonly pushRefusal?: PushRefusal | undefined;
   readonly flow: QueueFlow;
+  /** The 95th percentile of recent waits. Like `readyKeys`, it is read only if the queue's backlog is a problem. */
+  readonly waitP95Ms?: number | undefined;
+  readonly readyKeys?: ReadyKeys | undefined;
   /** The 95th percentile of the queue's run times. Null if there are too few runs. */
   readonly runP95Ms: number | null;
   readonly bounds: LeaseBounds;
@@ -113,7 +100,7 @@ export interface ProblemFacts {
   readonly errors: readonly ErrorFacts[];
   readonly lateSchedules: readonly LateSchedule[];
   readonly invalidSchedules: readonly InvalidSchedule[];
-  readonly operations: readonly PausedOperation[];
+  readonly operations: readonly StoppedOperation[];
   readonly channelFailures: readonly ChannelFailure[];
   readonly blockedJoins: readonly BlockedJoin[];
   readonly slowQueues: readonly SlowQueue[];
@@ -126,23 +113,10 @@ export interface ProblemFacts {
 
 /** Row limits for the reads of active error groups and of late schedules. */
 const most = { groupHours: 2_000, lateSchedules: 1_000 } as const;
-const flowMs = 600_000;
-const runsMs = dayMs;
-const fewestRuns = 20;
 const sparkHours = 24;
 
 type Amount = number | string;
 
-const sums = (kind: 'wait' | 'run'): string =>
-  emptyHistogram()
-    .map((_, bucket) => `SUM(${kind}_${bucket}) AS ${kind}_${bucket}`)
-    .join(', ');
-const ofQueues = `FROM statistics FORCE INDEX (PRIMARY)
-  WHERE queue_id IN (?) AND width_s = ? AND bucket_at >= ? AND bucket_at < ? GROUP BY queue_id`;
-const selectFlow = `
-  SELECT /* scan: every bucket of ten minutes */ queue_id, SUM(enqueued) AS enqueued, SUM(completed) + SUM(died) AS finished,
-    SUM(died) AS died, SUM(failed) AS failed, ${sums('wait')} ${ofQueues}`;
-const selectRuns = `SELECT /* scan: every bucket of a day */ queue_id, ${sums('run')} ${ofQueues}`;
 /**
  * Selects each queue's oldest and newest death, and its number of dead tasks in resolved groups. Each queue has its own
  * SELECT, because the database jumps straight to a queue's first or last index entry only if the id is a constant.
@@ -162,66 +136,6 @@ const selectDead = (queueCount: number): string =>
     (SELECT id FROM dead_tasks FORCE INDEX (dead_tasks_by_queue)
       WHERE queue_id = ? ORDER BY died_at DESC, id DESC LIMIT 1) AS newest_id`,
   ).join(' UNION ALL');
-interface HistogramRow {
-  readonly queue_id: number;
-  readonly [column: string]: Amount;
-}
-
-const histogramOf = (row: HistogramRow, kind: 'wait' | 'run'): Histogram =>
-  emptyHistogram().map((_, bucket) => Number(row[`${kind}_${bucket}`]));
-
-interface Period {
-  readonly width: StatisticsWidth;
-  readonly fromMs: number;
-  readonly toMs: number;
-}
-
-interface Sums {
-  readonly row: HistogramRow;
-  readonly sketches: Sketches | undefined;
-}
-
-const readSums = async (
-  sql: Sql,
-  statement: string,
-  queueIds: readonly number[],
-  { width, fromMs, toMs }: Period,
-): Promise<Map<number, Sums>> => {
-  if (queueIds.length === 0) return new Map();
-  const parameters = [queueIds, statisticsWidths[width], new Date(fromMs), new Date(toMs)];
-  const rows = await sql.rows<HistogramRow>(statement, parameters);
-  const selection = { queueIds, widthSeconds: statisticsWidths[width], fromMs, toMs };
-  const sketches = await readSketches(sql, selection, 'queue');
-  return new Map(rows.map((row) => [row.queue_id, { row, sketches: sketches.get(row.queue_id) }]));
-};
-
-/**
- * Returns a map from queue id to the 95th percentile of its run times over the last day. The value is null if the queue
- * had fewer than 20 runs.
- */
-export const readRunP95 = async (
-  sql: Sql,
-  queueIds: readonly number[],
-): Promise<Map<number, number | null>> => {
-  const nowMs = await readClock(sql);
-  const period = { width: 'coarse', fromMs: nowMs - runsMs, toMs: nowMs + 1 } as const;
-  const rows = await readSums(sql, selectRuns, queueIds, period);
-  return new Map(
-    queueIds.map((id) => {
-      const { row, sketches } = rows.get(id) ?? {};
-      const runs = row === undefined ? emptyHistogram() : histogramOf(row, 'run');
-      const count = runs.reduce((sum, one) => sum + one, 0);
-      return [id, count < fewestRuns ? null : quantileOf(runs, 0.95, sketches?.run)];
-    }),
-  );
-};
-
-const flowOf = ({ row, sketches }: Partial<Sums> = {}): QueueFlow => ({
-  enqueued: Number(row?.['enqueued'] ?? 0),
-  finished: Number(row?.['finished'] ?? 0),
-  died: Number(row?.['died'] ?? 0),
-  waitP95Ms: row === undefined ? null : quantileOf(histogramOf(row, 'wait'), 0.95, sketches?.wait),
-});
 
 interface DeadRow {
   readonly queue_id: Amount;
@@ -289,11 +203,7 @@ const readQueueFacts = async (
 ): Promise<QueueFacts[]> => {
   const { queues: numbers } = await readInstallationNumbers(sql, watch);
   const ids = numbers.map(({ id }) => id);
-  const flows = await readSums(sql, selectFlow, ids, {
-    width: 'fine',
-    fromMs: nowMs - flowMs,
-    toMs: nowMs + 1,
-  });
+  const flows = await readFlows(sql, ids, nowMs);
   const dead = await readDead(
     sql,
     numbers.filter(({ tasks }) => tasks.dead > 0).map(({ id }) => id),
@@ -304,7 +214,7 @@ const readQueueFacts = async (
   );
   const attempts = await readRecentAttempts(sql, ids);
   const refusals = await readRefusals(sql, [...records.values()]);
-  const failingIds = ids.filter((id) => Number(flows.get(id)?.row['failed'] ?? 0) > 0);
+  const failingIds = ids.filter((id) => (flows.get(id)?.failed ?? 0) > 0);
   const workerAttempts = await readWorkerFacts(sql, failingIds);
   const expiries = await readExpiries(sql, ids, nowMs);
   const fillings = await readFillings(sql, numbers, nowMs);
@@ -329,7 +239,7 @@ const readQueueFacts = async (
         pauseReason: record.pauseReason,
         pushRefusal: refusals.get(id),
         openBreaker: queue.openBreaker,
-        flow: flowOf(flows.get(id)),
+        flow: flows.get(id) ?? noFlow,
         bounds: expected.boundsOf(
           runP95Ms,
           record.configuration.keepaliveTimeoutMs,
@@ -352,18 +262,10 @@ const withRestrictions = async (
   sql: Sql,
   queue: QueueFacts,
   record: QueueRecord | undefined,
-  nowMs: number,
-): Promise<QueueFacts> => {
-  const restrictions = record === undefined ? [] : await readRestrictions(sql, record, limits.overrides);
-  if (restrictions.length === 0) return queue;
-  // Drop the wait percentile if lowered limits may have held a key back. That key's tasks wait on purpose, and cannot be excluded,
-  // because statistics are not kept per key.
-  const roomSinceMsOf = (key: string): number => queue.overridden?.keysWithRoom.get(key)?.sinceMs ?? nowMs;
-  const isSkewed = restrictions.some(
-    ({ isPause, limitKey }) => !isPause && nowMs - roomSinceMsOf(limitKey) < flowMs,
-  );
-  return { ...queue, restrictions, flow: isSkewed ? { ...queue.flow, waitP95Ms: null } : queue.flow };
-};
+): Promise<QueueFacts> =>
+  record === undefined
+    ? queue
+    : { ...queue, restrictions: await readRestrictions(sql, record, limits.overrides) };
 
 /**
  * Drops retries whose limit key is paused. Such a retry could not start even when due, so the pause is what blocks its
@@ -392,9 +294,7 @@ export const readProblemFacts = async (
   const stored = await listQueues(sql);
   const records = new Map(stored.map((queue) => [queue.id, queue]));
   const plain = await readQueueFacts(sql, records, expected, { nowMs, watch });
-  const queues = await Promise.all(
-    plain.map((queue) => withRestrictions(sql, queue, records.get(queue.id), nowMs)),
-  );
+  const queues = await Promise.all(plain.map((queue) => withRestrictions(sql, queue, records.get(queue.id))));
   const leases = await readLongLeases(
     sql,
     queues.filter(({ tasks }) => tasks.in_progress > 0),
@@ -414,7 +314,7 @@ export const readProblemFacts = async (
   const errors = await readErrors(sql, nowMs);
   const lateSchedules = await readLateSchedules(sql, lateSeconds, most.lateSchedules);
   const channelFailures = await readChannelFailures(sql);
-  const operations = await readPausedOperations(sql);
+  const operations = await readStoppedOperations(sql);
   const blockedJoins = await readBlockedJoins(sql);
   const slowQueues = await readSlowQueues(sql);
   const facts = {

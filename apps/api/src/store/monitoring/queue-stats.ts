@@ -31,12 +31,6 @@ export const bucketOf = (ms: number): number => {
 };
 
 /**
- * Returns the lower bound of the bucket that contains `ms`. If `ms` is an estimated quantile, the true value is
- * certainly above this bound.
- */
-export const lowerBoundOf = (ms: number): number => upperBoundsMs[bucketOf(ms) - 1] ?? 0;
-
-/**
  * Estimates a quantile in milliseconds, where `part` is from 0 to 1. Returns null for an empty histogram.
  *
  * The finer-grained `sketch` is used if it contains all durations. It may not, because Spool 0.1.0 stored no sketches.
@@ -236,7 +230,7 @@ const deleteOldStatistics = `
   DELETE FROM statistics WHERE width_s = ? AND bucket_at < NOW(3) - INTERVAL ? HOUR ORDER BY bucket_at LIMIT ?`;
 
 /** Rounds a time down to the start of its bucket. */
-const bucketStartMs = (atMs: number, width: StatisticsWidth): number => {
+export const bucketStartMs = (atMs: number, width: StatisticsWidth): number => {
   const widthMs = statisticsWidths[width] * 1_000;
   return Math.floor(atMs / widthMs) * widthMs;
 };

@@ -1,7 +1,8 @@
-/** Finds threads whose due tasks have waited a long time, and what blocks each thread. */
+/** Finds the threads in which the due tasks of late queues wait, and what blocks each thread. */
 import { longWaitMs } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { batchesWithin, groupBy, indexBy } from '../../shared/collections.js';
+import { minuteMs } from '../../shared/time.js';
 import type { BlockingRetry } from './blocking-retries.js';
 import type { QueueNumbers } from './installation-numbers.js';
 import type { LeaseFacts } from './long-leases.js';
@@ -9,9 +10,13 @@ import { memberColumns, type MemberRow, type WaitingWalk } from './overdue-membe
 import { type KeyRestriction, readRestrictionsOfTasks } from './overridden-tasks.js';
 import type { QueueRecord } from '../queues/queues.js';
 import { fromFirstReady, inMainLane } from '../claim/ready-index.js';
+import { textOrNull } from '../sql/column-values.js';
 import { keyValues } from '../sql/key-lists.js';
 import { selectEach } from '../sql/statements.js';
 import { threadKeyOf } from '../threads/threads.js';
+
+/** Once a task has waited this long, its queue is late, and Spool finds out what the queue's tasks wait for. */
+export const lateMs = minuteMs;
 
 /** What blocks a stalled thread: its hold if it has one, and otherwise its running task or its head. */
 export interface Blocker {
@@ -41,6 +46,8 @@ export interface StalledThread {
   /** When the task became due, but not earlier than its enqueue. */
   readonly dueAtMs: number;
   readonly waiting: number;
+  /** The limit key of each waiting task that has one. */
+  readonly limitKeys: readonly string[];
   readonly blocker: Blocker;
 }
 
@@ -60,9 +67,10 @@ interface Known {
 }
 
 /**
- * Read limits: waiting tasks per queue, stuck threads per cause (such as holds or long leases), and tasks per thread.
+ * Read limits: waiting tasks per queue, stuck threads per cause (such as holds or long leases), tasks per thread, and
+ * running threads per queue.
  */
-const most = { waiting: 1_000, threads: 50, members: 50 } as const;
+const most = { waiting: 1_000, threads: 50, members: 50, running: 10 } as const;
 /**
  * How many waiting tasks to sample in total from crowded queues, which have more than `most.waiting` of them.
  * `WaitingWalk` finds the stalls outside the sample, by paging through those queues over successive reads.
@@ -71,16 +79,18 @@ const crowdedSample = 3_000;
 const keysAtOnce = 1_000;
 
 const selectWaiting = `(
-  SELECT id, queue_id, thread_key, since FROM (SELECT ${memberColumns} FROM tasks FORCE INDEX (tasks_ready)
+  SELECT id, queue_id, thread_key, limit_key, since FROM (SELECT ${memberColumns} FROM tasks FORCE INDEX (tasks_ready)
     WHERE queue_id = ? AND ${inMainLane} AND ready_at IS NULL LIMIT ?) w
   WHERE thread_key IS NOT NULL AND since < ?)`;
 const selectMembers = `(
-  SELECT id, queue_id, thread_key, since FROM (SELECT ${memberColumns}, ready_at FROM tasks FORCE INDEX (tasks_line)
+  SELECT id, queue_id, thread_key, limit_key, since FROM (SELECT ${memberColumns}, ready_at FROM tasks FORCE INDEX (tasks_line)
     WHERE thread_key = ? AND scheduled_at < ? ORDER BY scheduled_at, id LIMIT ${most.members}) m
   WHERE ready_at IS NULL AND since < ?)`;
 const selectReadyThreads = `(
   SELECT t.thread_key FROM (SELECT thread_key ${fromFirstReady}) h
   STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = h.thread_key WHERE t.size > 1 LIMIT ${most.threads})`;
+const selectRunningThreads = `(
+  SELECT slot AS thread_key FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id = ? LIMIT ${most.running})`;
 const selectOldestHolds = `
   SELECT thread_key FROM thread_holds FORCE INDEX (thread_holds_by_age) WHERE held_at < ? ORDER BY held_at LIMIT ${most.threads}`;
 const selectFronts = `
@@ -110,11 +120,15 @@ interface FrontRow extends KeyRow {
 
 const keyOf = (row: KeyRow): string => row.thread_key.toString('hex');
 
+/** Whether a queue has more waiting tasks than one read covers. Counts of those tasks are then lower bounds. */
+export const isCrowded = ({ tasks }: Pick<Queue, 'tasks'>): boolean =>
+  tasks.waiting > 0 && tasks.waiting + tasks.in_progress > most.waiting;
+
 /**
- * Returns the keys of threads that are already known to be stuck. Reading their
- * members directly finds stalled tasks long before a scan of a large queue would.
+ * Returns the keys of threads that are known to be stuck, or that are running and may have a backlog. Reading their
+ * members directly finds late tasks long before a scan of a large queue would.
  */
-const readKnownStuck = async (
+const readLikelyLate = async (
   sql: Sql,
   { queues, leases, retries }: Known,
   before: Date,
@@ -126,6 +140,11 @@ const readKnownStuck = async (
       .filter(({ oldestReadyAgeMs }) => oldestReadyAgeMs > longWaitMs)
       .map(({ id }) => [id, most.waiting]),
   );
+  const running = await selectEach<KeyRow>(
+    sql,
+    selectRunningThreads,
+    queues.filter((queue) => isCrowded(queue) && queue.tasks.in_progress > 0).map(({ id }) => [id]),
+  );
   const held = await sql.rows<KeyRow>(selectOldestHolds, [before]);
   const blocked = [leases, retries].flatMap((some: readonly Pick<LeaseFacts, 'thread'>[]) =>
     some
@@ -134,12 +153,10 @@ const readKnownStuck = async (
       )
       .slice(0, most.threads),
   );
-  return new Set([...[...ready, ...held].map(keyOf), ...blocked]);
+  return new Set([...[...ready, ...running, ...held].map(keyOf), ...blocked]);
 };
 
-const isCrowded = ({ tasks }: Queue): boolean => tasks.waiting + tasks.in_progress > most.waiting;
-
-/** Finds members that have long been due but are not eligible, longest wait first. This includes running members. */
+/** Finds the due members of late queues that are not eligible, longest wait first. This includes running members. */
 const readOverdue = async (sql: Sql, known: Known, walk: WaitingWalk): Promise<MemberRow[]> => {
   const before = new Date(known.nowMs - longWaitMs);
   const waiting = known.queues.filter(({ tasks }) => tasks.waiting > 0);
@@ -148,22 +165,27 @@ const readOverdue = async (sql: Sql, known: Known, walk: WaitingWalk): Promise<M
   const first = await selectEach<MemberRow>(
     sql,
     selectWaiting,
-    waiting.map((queue) => [queue.id, isCrowded(queue) ? share : most.waiting, before]),
+    waiting.map((queue) => [queue.id, isCrowded(queue) ? share : most.waiting, new Date(known.nowMs)]),
   );
   const walked = await walk.next(
     sql,
     crowded.map(({ id }) => id),
     before,
   );
-  const knownStuck = crowded.length > 0 ? await readKnownStuck(sql, known, before) : [];
+  const likelyLate = crowded.length > 0 ? await readLikelyLate(sql, known, before) : [];
   const further = await selectEach<MemberRow>(
     sql,
     selectMembers,
-    keyValues(knownStuck).map((key) => [key, before, before]),
+    keyValues(likelyLate).map((key) => [key, before, before]),
   );
-  return [...indexBy([...first, ...walked, ...further], ({ id }) => id).values()].sort(
-    (left, right) => left.since.getTime() - right.since.getTime(),
-  );
+  const due = [...indexBy([...first, ...walked, ...further], ({ id }) => id).values()];
+  const lateIds = new Set([
+    ...due.filter(({ since }) => known.nowMs - since.getTime() >= lateMs).map((row) => row.queue_id),
+    ...waiting.filter(({ oldestReadyAgeMs }) => oldestReadyAgeMs >= lateMs).map(({ id }) => id),
+  ]);
+  return due
+    .filter((row) => lateIds.has(row.queue_id))
+    .sort((left, right) => left.since.getTime() - right.since.getTime());
 };
 
 const stateOfHead = (queue: Queue, readyAtMs: number, nowMs: number): Blocker['state'] => {
@@ -180,6 +202,13 @@ interface Lookups {
   readonly nowMs: number;
 }
 
+const holdsBack = (
+  { isPause, limitKey }: KeyRestriction,
+  { overridden }: Queue,
+  state: Blocker['state'],
+): boolean =>
+  isPause || ((state === 'ready' || state === 'running') && overridden?.keysWithRoom.has(limitKey) !== true);
+
 const blockerOf = (row: FrontRow, { queues, longTaskIds, restrictions, nowMs }: Lookups): Blocker | null => {
   const queueId = row.hold_queue_id ?? row.queue_id ?? 0;
   const queue = queues.get(queueId);
@@ -187,17 +216,13 @@ const blockerOf = (row: FrontRow, { queues, longTaskIds, restrictions, nowMs }: 
   const where =
     queue === undefined ? { queueId: 0, named: null } : { queueId, named: { queue: queue.name, taskId } };
   if (row.held_at !== null) return { ...where, state: 'held', atMs: row.held_at.getTime() };
-  if (row.started_at !== null)
-    return {
-      ...where,
-      state: longTaskIds.has(taskId) ? 'running-long' : 'running',
-      atMs: row.started_at.getTime(),
-    };
-  if (queue === undefined || row.ready_at === null) return null;
-  const atMs = row.ready_at.getTime();
-  const [state, key] = [stateOfHead(queue, atMs, nowMs), restrictions.get(taskId)];
-  const hasRoom = key !== undefined && queue.overridden?.keysWithRoom.has(key.limitKey) === true;
-  if (key !== undefined && (key.isPause || (state === 'ready' && !hasRoom)))
+  const atMs = (row.started_at ?? row.ready_at)?.getTime();
+  if (queue === undefined || atMs === undefined) return null;
+  const isRunning = row.started_at !== null;
+  if (isRunning && longTaskIds.has(taskId)) return { ...where, state: 'running-long', atMs };
+  const state = isRunning ? 'running' : stateOfHead(queue, atMs, nowMs);
+  const key = restrictions.get(taskId);
+  if (key !== undefined && holdsBack(key, queue, state))
     return { queueId, named: { queue: queue.name, taskId, key }, state: 'overridden', atMs };
   return { ...where, state, atMs };
 };
@@ -238,7 +263,8 @@ export const readStalledThreads = async (
       const [first] = ofQueue;
       if (first === undefined || blocker === null) return [];
       const dueAtMs = first.since.getTime();
-      return { queueId, thread, taskId: first.id, dueAtMs, waiting: ofQueue.length, blocker };
+      const limitKeys = ofQueue.flatMap((member) => textOrNull(member.limit_key) ?? []);
+      return { queueId, thread, taskId: first.id, dueAtMs, waiting: ofQueue.length, limitKeys, blocker };
     });
   });
   walk.watch(longestOfEachCause(stalls));

@@ -130,12 +130,13 @@ describe('Attempts that fail', () => {
   it('are a warning while most fail', async () => {
     const { queue } = await makeOutage();
     await completeNew(queue, 4);
-    expect(await failingOf(queue)).toMatchObject({
+    expect(await failingOf(queue, minuteMs)).toBeUndefined();
+    expect(await failingOf(queue, 30_000)).toMatchObject({
       severity: 'warning',
       message: expect.stringContaining('fail: 6 of the last 10.'),
     });
     await completeNew(queue, 2);
-    expect(await failingOf(queue)).toBeUndefined();
+    expect(await failingOf(queue, 30_000)).toBeUndefined();
   });
 
   it('of one task are a warning after five minutes, also while it runs again', async () => {

@@ -195,7 +195,13 @@ describe('The problems', () => {
     const [behind] = await untilKinds(queue, ['falling-behind']);
     expect(behind).toMatchObject({
       severity: 'critical',
-      numbers: { backlog: 15, enqueuedPerMinute: 190, finishedPerMinute: 75, drainMs: minuteMs / 5 },
+      numbers: {
+        backlog: 15,
+        enqueuedPerMinute: 190,
+        finishedPerMinute: 75,
+        drainMs: minuteMs / 5,
+        waitP95Ms: expect.any(Number),
+      },
     });
   });
 
@@ -283,8 +289,8 @@ describe('The problems', () => {
     expect(problem).toMatchObject({
       severity: 'warning',
       subject: { type: 'operation', id },
-      message: `Operation ${id} was stopped by its canary: 1 of 1 restarted task died again. 2 tasks wait until someone resumes or cancels it.`,
-      numbers: { done: 1, pending: 2, failed: 0, failedAgain: 1 },
+      message: `Operation ${id} was stopped by its canary: 1 of 1 restarted task died again. 2 tasks wait until someone resumes or cancels it. ${queue} has 1 of them.`,
+      numbers: { done: 1, pending: 2, pendingInQueue: 1, failed: 0, failedAgain: 1 },
     });
     await untilKinds(other, ['stopped-operation', 'dead-tasks'], readCached);
     const { items } = await read('', await callerForQueues(spool, [other]));

@@ -11,7 +11,7 @@ import { PruneHousekeeping } from '../../../src/features/retention/prune.job.js'
 import { problemReadsOf } from '../../support/problem-reads.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
-const { problemsOf } = problemReadsOf(spool);
+const { alertsOf, problemsOf } = problemReadsOf(spool);
 const later = { retryAfterMs: hourMs };
 
 const flushSibling = () => writeStatistics(sibling);
@@ -96,6 +96,15 @@ it.each(['cancel', 'die'])(
     expect(await expire(1, 10)).toMatchObject([{ severity: 'warning', numbers: { expired: 10 } }]);
     await until('the metric', async () => (await metric('expired')) === 10);
     expect(await metric('retried')).toBe(0);
+
+    await byHand(
+      spool,
+      'UPDATE statistics SET bucket_at = bucket_at - INTERVAL 55 SECOND WHERE expired > 0 AND queue_id = (SELECT id FROM queues WHERE name = ?)',
+      [queue],
+    );
+    await here.complete(await take(queue, 'in time', 1));
+    expect((await problemsOf(queue)).at(-1)).toMatchObject({ kind: 'expired-tasks', severity: 'info' });
+    expect((await alertsOf(queue)).map(({ kind }) => kind)).not.toContain('expired-tasks');
   },
 );
 

@@ -1,0 +1,121 @@
+// @slow It has many cases on a real database.
+import { describe, expect, it } from '@jest/globals';
+import { SpoolClient } from '@spool/client';
+import { eventually } from '@spool/test-bed/support/eventually.js';
+import { makeDeadBatch } from '@spool/test-bed/support/picture.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { hourMs, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
+import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
+import { problemReadsOf } from '../../support/problem-reads.js';
+
+const { spool, here } = setUpReplica();
+const { problemsOf } = problemReadsOf(spool);
+const ago = (minutes: number): string => new Date(Date.now() - minutes * 60_000).toISOString();
+const pauseKey = (queue: string, limitKey: string) =>
+  spool.call('POST', `/v1/queues/${queue}/overrides/pause`, { limitKey });
+
+const enqueueOld = async (queue: string, count: number, minutes: number, task = {}) => {
+  await here.enqueueBatch(queue, repeat(count, { scheduledAt: ago(minutes), ...task }));
+  await backdateEnqueues(spool, queue);
+};
+
+/** Twelve threads go from `shipping` to `emails`, and two of them are new. The last tasks of `emails` started late. */
+const makeOrders = async (minutes: number) => {
+  const shipping = await here.makeQueue({ onDeath: 'hold', retryOrder: 'block' });
+  const emails = await here.makeQueue();
+  await enqueueOld(emails, 3, 20);
+  await here.complete(await here.dequeue(emails, { max: 3 }));
+  const orders = Array.from({ length: 12 }, (_, at) => ({
+    threadId: freshName('order'),
+    limitKey: 'acme',
+    scheduledAt: ago(at < 10 ? minutes : 0.1),
+  }));
+  for (const queue of [shipping, emails]) await here.enqueueBatch(queue, orders);
+  await backdateEnqueues(spool, shipping, emails);
+  return { shipping, emails };
+};
+const fail = async (queue: string, max: number, how: object) =>
+  here.fail(await here.dequeue(queue, { max }), how);
+const causesOf = async (queue: string) =>
+  (await problemsOf(queue)).map(
+    ({ severity, blockedBy, numbers }) => `${severity} ${numbers.waiting} ${blockedBy}`,
+  );
+
+describe('Tasks that wait behind another queue', () => {
+  it.each([
+    ['a hold', 6, 'warning', (queue) => fail(queue, 12, { retryable: false })],
+    ['a hold', 2, 'info', (queue) => fail(queue, 12, { retryable: false })],
+    ['a pause', 6, 'warning', (queue) => here.pause(queue)],
+    ['a paused key', 6, 'info', (queue) => pauseKey(queue, 'acme')],
+    ['a retry or a delay', 6, 'warning', (queue) => fail(queue, 12, { retryAfterMs: hourMs })],
+    ['a backlog', 6, 'warning', (queue) => here.takeOne(queue)],
+  ])('are no backlog, and name %s after %i minutes', async (...[cause, minutes, severity, stop]) => {
+    const { shipping, emails } = await makeOrders(minutes);
+    await stop(shipping);
+    expect(await causesOf(emails)).toEqual([`${severity} 12 ${cause} in ${shipping}`]);
+  });
+
+  it('are counted by cause', async () => {
+    const { shipping, emails } = await makeOrders(6);
+    await fail(shipping, 5, { retryable: false });
+    await pauseKey(shipping, 'acme');
+    expect(await causesOf(emails)).toEqual([
+      `warning 5 a hold in ${shipping}`,
+      `info 7 a paused key in ${shipping}`,
+    ]);
+  });
+
+  it('do not make their own queue late as they arrive, or after they have run', async () => {
+    const { shipping, emails } = await makeOrders(6);
+    await here.complete([await here.takeOne(shipping)]);
+    expect(await causesOf(emails)).toEqual([`warning 11 a backlog in ${shipping}`]);
+    for (const queue of [shipping, emails]) await here.complete(await here.dequeue(queue, { max: 12 }));
+    await here.enqueueBatch(emails, repeat(20, { threadId: freshName('new') }));
+    expect([await problemsOf(shipping), await problemsOf(emails)]).toEqual([[], []]);
+  });
+});
+
+describe('A backlog', () => {
+  it.each([{}, { perKey: { maxInProgress: 1 } }])(
+    'names the key that has most of it, and no paused key, with the limits %j',
+    async (limits) => {
+      const queue = await here.makeQueue({ limits });
+      await enqueueOld(queue, 50, 9, { limitKey: 'paused' });
+      await pauseKey(queue, 'paused');
+      await enqueueOld(queue, 21, 8, { limitKey: 'acme' });
+      await enqueueOld(queue, 10, 7, { limitKey: 'acme', threadId: freshName('hot') });
+      await enqueueOld(queue, 11, 6);
+      await here.takeOne(queue);
+      const [problem] = await problemsOf(queue);
+      expect(problem).toMatchObject({ limitKey: 'acme', numbers: { backlog: 41, keyBacklog: 30 } });
+      expect(problem.message).toMatch(/41 tasks wait.* Key acme has 30 of the tasks\.$/);
+      await enqueueOld(queue, 19, 6, { limitKey: 'other' });
+      expect((await problemsOf(queue))[0]).not.toHaveProperty('limitKey');
+    },
+  );
+
+  it('is found in a running thread behind over 1,000 future tasks, as a lower bound', async () => {
+    const queue = await here.makeQueue();
+    for (const count of [600, 500]) await enqueueOld(queue, count, -60, { threadId: queue });
+    await enqueueOld(queue, 100, 6, { threadId: freshName('hot') });
+    await here.takeOne(queue);
+    expect(await problemsOf(queue)).toMatchObject([
+      { kind: 'falling-behind', isAtLeast: true, message: expect.stringContaining('At least 49 tasks wait') },
+    ]);
+  });
+});
+
+it('A stopped operation is no problem of a queue in which it has nothing left', async () => {
+  const client = new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
+  const [payments, shipping] = [await here.makeQueue(), await here.makeQueue()];
+  const ids = [...(await makeDeadBatch(client, payments, 1)), ...(await makeDeadBatch(client, shipping, 2))];
+  await client.operations.create({ action: 'restart', filter: { ids }, canary: 1 });
+  const canary = await eventually('the canary', async () => (await here.dequeue(payments))[0] ?? null);
+  await here.fail([canary], { retryable: false });
+  const stoppedIn = async (queue: string) =>
+    (await problemsOf(queue)).find(({ kind }) => kind === 'stopped-operation') ?? null;
+  expect(await eventually('the stop', () => stoppedIn(shipping))).toMatchObject({
+    numbers: { pendingInQueue: 2 },
+  });
+  expect(await stoppedIn(payments)).toBeNull();
+});
