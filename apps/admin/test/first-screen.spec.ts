@@ -56,9 +56,11 @@ const makeIncident = async (calls: TaskCalls): Promise<void> => {
   const rising = { payments: ['CardError', 'FraudError'], refunds: ['CardError'], shipping: [] };
   for (const [queue, types] of Object.entries(rising)) {
     await stage.client.queues.put(queue, { onDeath: 'hold' });
+    // A completion after the deaths would soon end the rise of their error.
+    await calls.enqueue(queue);
+    await calls.complete([await calls.takeOne(queue)]);
     for (const type of types) {
-      await calls.enqueueBatch(queue, repeat(4));
-      await calls.complete([await calls.takeOne(queue)]);
+      await calls.enqueueBatch(queue, repeat(3));
       await calls.fail(await calls.dequeue(queue, { max: 3 }), {
         error: { type, message: 'Declined' },
         retryable: false,
@@ -154,6 +156,12 @@ describe('the first screen of a laptop', () => {
     );
     await health.getByRole('button', { name: 'Show 4 more' }).click();
     await expectCount(health.getByRole('heading', { level: 3 }), 8);
+  });
+
+  it('counts the stuck threads of all queues, as the page Threads does', async () => {
+    const page = await openOnLaptop();
+    await page.getByRole('link', { name: '3 stuck' }).click();
+    await expectShown(page.getByRole('button', { name: 'Stuck 3', pressed: true }));
   });
 
   it('has no barrier in an incident', async () => {

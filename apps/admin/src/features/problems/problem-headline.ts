@@ -1,7 +1,7 @@
 import { lastErrorWords, type HealthProblem, type HealthProblemKind, withoutPackage } from '@spool/contracts';
 import { formatCount, formatCounted, formatDuration } from '../../ui/format.js';
 
-/** What is wrong in a few words, and its most telling facts. */
+/** What is wrong in a few words, and its most telling facts. Together they have one figure. */
 type Headline = readonly [title: string, facts: string];
 
 type Writer = (number: (name: string) => number, problem: HealthProblem) => Headline;
@@ -9,11 +9,26 @@ type Writer = (number: (name: string) => number, problem: HealthProblem) => Head
 const tasks = (count: number): string => formatCounted(count, 'task');
 const waiting = (count: number): string => formatCounted(count, 'task waits', 'tasks wait');
 
+const lastErrorOf = ({ message }: HealthProblem): string =>
+  message.split(lastErrorWords).slice(1).join(lastErrorWords);
+
+const atLeast = ({ isAtLeast }: HealthProblem): string => (isAtLeast === true ? 'at least ' : '');
+
+const backlogText = (...[n, problem]: Parameters<Writer>): string => {
+  // In a large backlog, the service has counted the keys of only some tasks.
+  const share = n('keyBacklog') * 2 > n('backlog') && problem.isAtLeast !== true ? 'most' : 'many';
+  const key =
+    problem.limitKey === undefined
+      ? ''
+      : `, ${n('backlog') === 1 ? '' : `${share} `}with the key ${problem.limitKey}`;
+  return `${atLeast(problem)}${waiting(n('backlog'))}${key}`;
+};
+
 const writers: Readonly<Record<HealthProblemKind, Writer>> = {
   'no-workers': (n) =>
     n('ready') === 0
       ? ['No worker for a type', waiting(n('unhandledTasks'))]
-      : ['No worker', `${tasks(n('ready'))} ready, for up to ${formatDuration(n('oldestReadyAgeMs'))}`],
+      : ['No worker', `${tasks(n('ready'))} ready`],
   'refused-push': (n) => ['Push is refused', waiting(n('ready'))],
   'open-breaker': (n) => ['Breaker is open', `for ${formatDuration(n('openMs'))}`],
   'full-queue': (n, { severity }) => [
@@ -24,61 +39,66 @@ const writers: Readonly<Record<HealthProblemKind, Writer>> = {
     'A worker fails',
     `${formatCount(n('failedAttempts'))} of ${formatCounted(n('attempts'), 'attempt')} on ${subject.id}`,
   ],
-  'failing-attempts': (n, { severity }) => [
-    severity === 'critical' ? 'Every attempt fails' : 'Attempts fail',
-    `${formatCount(n('failedAttempts'))} in ${formatDuration(n('failingForMs'))}`,
-  ],
+  'failing-attempts': (n, { severity }) =>
+    severity === 'critical'
+      ? ['Every attempt fails', `for ${formatDuration(n('failingForMs'))}`]
+      : [`${formatCounted(n('failedAttempts'), 'attempt')} failed`, ''],
   'silent-worker': (n, { subject }) => ['A worker is silent', `${subject.id} holds ${tasks(n('leases'))}`],
-  'blocked-thread': (n, { subject }) =>
-    n('threads') > 1
-      ? [`${formatCount(n('threads'))} threads are blocked`, waiting(n('waiting'))]
-      : ['A thread is blocked', `${waiting(n('waiting'))} in ${subject.id}`],
-  'held-threads': (n) => [
-    formatCounted(n('threads'), 'thread is held', 'threads are held'),
-    n('deaths') === 0 ? '' : `${formatCount(n('deaths'))} by a dead task`,
-  ],
+  'blocked-thread': (n, problem) => {
+    const isOfSeveral = n('threads') > 1;
+    const thread = isOfSeveral ? '' : ` in ${problem.subject.id}`;
+    const cause = problem.blockedBy === undefined ? '' : ` behind ${problem.blockedBy}`;
+    return [
+      isOfSeveral ? 'Threads are blocked' : 'A thread is blocked',
+      `${atLeast(problem)}${waiting(n('waiting'))}${thread}${cause}`,
+    ];
+  },
+  'held-threads': (n) => {
+    const title = formatCounted(n('threads'), 'thread is held', 'threads are held');
+    if (n('deaths') === 0) return [title, 'on purpose'];
+    const dead = n('deaths') === 1 ? 'by a dead task' : 'by dead tasks';
+    return [title, n('deaths') < n('threads') ? `on purpose or ${dead}` : dead];
+  },
   'blocked-join': (n) => ['A join is blocked', `by ${formatCounted(n('deadTasks'), 'dead task')}`],
-  'rising-error': (n) => [`${tasks(n('recentDeaths'))} died of one error`, ''],
-  'stopped-operation': (n) => ['An operation has stopped', `${formatCount(n('pending'))} left`],
+  'rising-error': (n, problem) => [
+    'An error is rising',
+    // Only the message names an error without a type.
+    lastErrorOf(problem) === '' ? '' : formatCounted(n('deadTasks'), 'dead task'),
+  ],
+  'stopped-operation': (n, problem) => [
+    'An operation has stopped',
+    `${atLeast(problem)}${formatCount(n('pendingInQueue') || n('pending'))} left`,
+  ],
   'late-schedule': (n, { subject }) => [
     'A schedule is late',
     `${subject.id}, by ${formatDuration(n('lateMs'))}`,
   ],
   'invalid-schedule': (_, { subject }) => ['A schedule is invalid', subject.id],
-  'falling-behind': (n) => [
-    'Falls behind',
-    n('drainMs') === 0 ? waiting(n('backlog')) : `the backlog takes ${formatDuration(n('drainMs'))}`,
-  ],
-  'long-wait': (n) => {
+  'falling-behind': (n, problem) => ['Falls behind', backlogText(n, problem)],
+  'long-wait': (n, problem) => {
     const title = n('suspects') > 0 ? 'Suspects run one at a time' : 'Tasks start late';
-    return [n('lockedMs') > 0 ? 'Limits are locked' : title, waiting(n('backlog'))];
+    return [n('lockedMs') > 0 ? 'Limits are locked' : title, backlogText(n, problem)];
   },
   'expired-tasks': (n) => [`${tasks(n('expired'))} expired`, 'in the last hour'],
   'long-lease': (n) =>
     n('expiredForMs') > 0
-      ? [
-          formatCounted(n('leases'), 'expired lease stays', 'expired leases stay'),
-          `for ${formatDuration(n('expiredForMs'))}`,
-        ]
+      ? ['Expired leases stay', `for ${formatDuration(n('expiredForMs'))}`]
       : [
-          formatCounted(n('leases'), 'task runs long', 'tasks run long'),
+          n('leases') === 1 ? 'A task runs long' : 'Tasks run long',
           `for up to ${formatDuration(n('longestMs'))}`,
         ],
   'lost-commits': (n) => ['The database lost changes', `of up to ${formatDuration(n('lostMs'))}`],
   'old-snapshot': (n) => ['An old snapshot slows reads', `to ${formatDuration(n('readMs'))}`],
-  'regressed-error': () => ['A resolved error is back', ''],
-  'dead-tasks': (n, { severity }) =>
-    severity === 'critical'
-      ? [
-          n('recentCompletions') === 0 ? 'Every task dies' : 'Nearly every task dies',
-          `${formatCount(n('recentDeaths'))} in ten minutes`,
-        ]
-      : [
-          n('deadTasks') === 0
-            ? `${tasks(n('recentDeaths'))} died`
-            : formatCounted(n('deadTasks'), 'dead task'),
-          '',
-        ],
+  'regressed-error': () => ['A resolved error came back', ''],
+  'dead-tasks': (n, { severity }) => {
+    const deaths =
+      n('deadTasks') === 0
+        ? `${tasks(n('recentDeaths'))} died in the last ten minutes`
+        : formatCounted(n('deadTasks'), 'dead task');
+    if (severity !== 'critical') return [deaths, ''];
+    if (n('failedAttempts') > 0) return ['The last attempts all failed', deaths];
+    return [n('recentCompletions') === 0 ? 'Every task dies' : 'Nearly every task dies', deaths];
+  },
   'paused-queue': (n) => {
     if (n('pausedKeys') > 0) return [formatCounted(n('pausedKeys'), 'key is paused', 'keys are paused'), ''];
     if (n('limitedKeys') > 0)
@@ -86,9 +106,6 @@ const writers: Readonly<Record<HealthProblemKind, Writer>> = {
     return ['Paused', `for ${formatDuration(n('pausedMs'))}`];
   },
 };
-
-const lastErrorOf = ({ message }: HealthProblem): string =>
-  message.split(lastErrorWords).slice(1).join(lastErrorWords);
 
 /** A problem in one line, beside the name of its queue. */
 export const headlineOf = (problem: HealthProblem) => {

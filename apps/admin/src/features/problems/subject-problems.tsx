@@ -30,9 +30,7 @@ export const SubjectProblems = ({ subject, except = [] }: SubjectProblemsProps) 
   const own = data.items.filter(
     (problem) => (isQueue || isSame(problem, subject)) && !except.includes(problem.kind),
   );
-  // An operation has the same problem in each of its queues.
-  const distinct = [...new Map(own.map((problem) => [problem.message, problem])).values()];
-  if (distinct.length === 0 && writeOutagesOf(data).length === 0) return null;
+  if (own.length === 0 && writeOutagesOf(data).length === 0) return null;
   const isHere = (problem: HealthProblem): boolean =>
     isSame(problem, subject) &&
     !['held-threads', 'expired-tasks'].includes(problem.kind) &&
@@ -40,7 +38,7 @@ export const SubjectProblems = ({ subject, except = [] }: SubjectProblemsProps) 
   return (
     <section className="subject-problems" aria-label="Problems">
       <WriteOutages problems={data} />
-      {distinct.length > 0 && <ProblemList lines={linesOf(distinct)} isHere={isHere} />}
+      {own.length > 0 && <ProblemList lines={linesOf(own)} isHere={isHere} />}
     </section>
   );
 };

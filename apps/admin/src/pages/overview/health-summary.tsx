@@ -1,4 +1,4 @@
-import type { HealthProblems, Queue } from '@spool/contracts';
+import type { HealthProblems } from '@spool/contracts';
 import { useState } from 'react';
 import { countProblems } from '../../features/problems/problem-count.js';
 import { groupByQueue } from '../../features/problems/problem-groups.js';
@@ -11,13 +11,8 @@ import './health-summary.css';
 /** On a laptop, these lines leave room for three threads, also below the notice of a stall. */
 const initialLines = 4;
 
-interface HealthSummaryProps {
-  readonly problems: HealthProblems;
-  readonly queues: readonly Queue[];
-}
-
 /** The queues that have problems or notes, the worst first. */
-export const HealthSummary = ({ problems, queues }: HealthSummaryProps) => {
+export const HealthSummary = ({ problems }: { readonly problems: HealthProblems }) => {
   const { items, more, failingChannels = [] } = problems;
   const [isExpanded, setExpanded] = useState(false);
   const groups = groupByQueue(items);
@@ -45,11 +40,7 @@ export const HealthSummary = ({ problems, queues }: HealthSummaryProps) => {
       <WriteOutages problems={problems} />
       <ol>
         {groups.slice(0, lineCount).map((group) => (
-          <TroubledQueue
-            key={group.queue}
-            group={group}
-            counts={queues.find(({ name }) => name === group.queue)?.counts}
-          />
+          <TroubledQueue key={group.queue} group={group} />
         ))}
       </ol>
       {shownChannels.length > 0 && <FailingChannelList channels={shownChannels} />}

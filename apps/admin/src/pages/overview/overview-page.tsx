@@ -1,4 +1,4 @@
-import type { Queue, QueueCounts } from '@spool/contracts';
+import type { Queue, QueueCounts, ThreadStripPage } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { useTopErrorGroups } from '../../api/dead-tasks.js';
 import { useProblems, useRecentErrors } from '../../api/monitoring.js';
@@ -9,11 +9,13 @@ import { FactSkeletons, PartResult, PartUnknown, QueryResult } from '../../featu
 import { oldestReadyOf } from '../../features/statistics/oldest-ready.js';
 import { StatisticsSection, TaskCountTiles } from '../../features/statistics/statistics.js';
 import { StripList } from '../../features/threads/strip-list.js';
+import { formatCount } from '../../ui/format.js';
 import { Page, Section } from '../../ui/page/page.js';
 import { ErrorsSection, readGroups } from './errors-section.js';
 import { useFirstSteps } from './first-steps-progress.js';
 import { FirstSteps, NoQueueNotice } from './first-steps.js';
 import { HealthSummary } from './health-summary.js';
+import './overview-page.css';
 
 const noCounts: QueueCounts = {
   ready: 0,
@@ -34,8 +36,24 @@ const totalCounts = (queues: readonly Queue[]): QueueCounts => {
 
 const shownThreads = 5;
 
+/** The number on the tab Stuck of the page Threads, to which it leads. */
+const StuckCount = ({ count, isAtLeast }: ThreadStripPage['stuck']) =>
+  count > 0 && (
+    <Link className="stuck-count" to="/threads" search={{ show: 'stuck' }}>
+      {`${formatCount(count)}${isAtLeast ? '+' : ''} stuck`}
+    </Link>
+  );
+
 const FirstThreads = ({ query: { data, error } }: { readonly query: ReturnType<typeof useThreadStrips> }) => (
-  <Section title="Threads" aside={<Link to="/threads">All threads</Link>}>
+  <Section
+    title="Threads"
+    aside={
+      <>
+        {data?.stuck !== undefined && <StuckCount {...data.stuck} />}
+        <Link to="/threads">All threads</Link>
+      </>
+    }
+  >
     {error !== null && <PartUnknown name="Threads" error={error} />}
     {data !== undefined && <StripList pages={data.pages} emptyText="No thread is running or stuck." />}
   </Section>
@@ -65,7 +83,7 @@ const Overview = ({ queues }: { readonly queues: readonly Queue[] }) => {
             oldestReady={oldestReadyOf(queues, loads.problems.data)}
           />
           <PartResult query={loads.problems} name="Health">
-            {(problems) => <HealthSummary problems={problems} queues={queues} />}
+            {(problems) => <HealthSummary problems={problems} />}
           </PartResult>
           <FirstThreads query={loads.threads} />
           <StatisticsSection />

@@ -1,4 +1,4 @@
-import { harmOf, harmWords, type QueueCounts } from '@spool/contracts';
+import { harmOf, harmWords } from '@spool/contracts';
 import { IconChevronDown } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -7,27 +7,10 @@ import type { ProblemGroup } from '../../features/problems/problem-groups.js';
 import { headlineOf } from '../../features/problems/problem-headline.js';
 import { ProblemList } from '../../features/problems/problem-list.js';
 import { actionLabelOf, targetOf } from '../../features/problems/problem-target.js';
-import { Count, IsolatedText } from '../../ui/text/text.js';
+import { IsolatedText } from '../../ui/text/text.js';
 
-const Numbers = ({ counts: { ready, waiting, backoff, dead } }: { readonly counts: QueueCounts }) => (
-  <>
-    <span title="Ready, waiting in a thread, or in backoff">
-      <Count count={ready + waiting + backoff} /> <small>to run</small>
-    </span>
-    <span>
-      <Count count={dead} /> <small>dead</small>
-    </span>
-  </>
-);
-
-interface TroubledQueueProps {
-  readonly group: ProblemGroup;
-  /** Undefined for a queue beyond those that the page reads. */
-  readonly counts: QueueCounts | undefined;
-}
-
-/** A queue in one line: its worst problem, its numbers and where to act. All its problems unfold below. */
-export const TroubledQueue = ({ group: { queue, lines }, counts }: TroubledQueueProps) => {
+/** A queue in one line: its worst problem and where to act. All its problems unfold below. */
+export const TroubledQueue = ({ group: { queue, lines } }: { readonly group: ProblemGroup }) => {
   const [isOpen, setOpen] = useState(false);
   const [worst, ...others] = lines;
   if (worst === undefined) return null;
@@ -46,7 +29,6 @@ export const TroubledQueue = ({ group: { queue, lines }, counts }: TroubledQueue
         <p className="trouble-headline">
           <strong>{title}</strong> <IsolatedText className="faint" title={problem.message} text={detail} />
         </p>
-        <span className="trouble-numbers">{counts !== undefined && <Numbers counts={counts} />}</span>
         <Link className="trouble-action" {...targetOf(problem)}>
           {actionLabelOf(problem)}
         </Link>

@@ -9,10 +9,10 @@ const labels: Readonly<Record<HealthProblemKind, string | null>> = {
   'no-workers': 'no worker',
   'refused-push': 'push refused',
   'open-breaker': null,
-  'failing-attempts': 'attempts fail',
+  'failing-attempts': 'attempts failed',
   'failing-worker': 'worker fails',
   'full-queue': 'nearly full',
-  'expired-tasks': 'tasks expire',
+  'expired-tasks': 'tasks expired',
   'blocked-join': 'join waits',
   'lost-commits': 'lost changes',
   'old-snapshot': 'old snapshot',
@@ -27,7 +27,7 @@ const labels: Readonly<Record<HealthProblemKind, string | null>> = {
   'long-wait': 'long wait',
   'long-lease': 'long run',
   'regressed-error': 'error recurred',
-  'dead-tasks': 'tasks die',
+  'dead-tasks': 'tasks died',
   'paused-queue': null,
 };
 
