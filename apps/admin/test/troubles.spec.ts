@@ -17,7 +17,7 @@ it.each([
   await expectSoundPage(page, text);
   if (path === '/') await unfoldProblems(page, 'orders');
   expect(await threads.count()).toBe(0);
-  await page.getByText('21 related problems: blocked thread').click();
+  await page.getByText('20 related problems: blocked thread').click();
   await expectCount(threads, 20);
 });
 

@@ -12,10 +12,10 @@ it('The command line folds an outage, and counts attempts by worker and expired 
   await makeTroubles(spool);
   const print = async (...words: string[]) => (await cli.run(words)).stdout;
   const folded = await print('problems', '--fold');
-  expect(folded).toMatch(/critical +failing-attempts .*\(\+21 related\)/);
+  expect(folded).toMatch(/critical +failing-attempts .*\(\+20 related\)/);
   expect(folded).not.toContain('blocked-thread');
   expect((await print('problems')).match(/blocked-thread/g)).toHaveLength(20);
-  expect((await cli.json('problems', '--queue', 'orders')).items).toHaveLength(22);
+  expect((await cli.json('problems', '--queue', 'orders')).items).toHaveLength(21);
   const workers = await print('workers');
   expect(workers).toMatch(/^WORKER +LEASES +LAST CALL +QUEUES +COMPLETED +FAILED$/m);
   expect(workers).toMatch(/pod-2 +0 .* 0 +12$/m);

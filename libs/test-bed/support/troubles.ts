@@ -24,8 +24,9 @@ export const makeTroubles = async (spool: TestSpool): Promise<void> => {
 
   await calls.putQueue('mail');
   await calls.enqueueBatch('mail', repeat(42));
+  await calls.fail(await calls.dequeue('mail', { workerId: 'pod-2', max: 11 }), failure);
   await calls.complete(await calls.dequeue('mail', { workerId: 'pod-1', max: 30 }));
-  // The failures come last, because a later completion would soon end the problem.
-  await calls.fail(await calls.dequeue('mail', { workerId: 'pod-2', max: 12 }), failure);
+  // One failure comes last, because a later completion would soon end the problem.
+  await calls.fail(await calls.dequeue('mail', { workerId: 'pod-2', max: 1 }), failure);
   await until('the expiries', async () => (await calls.queue('codes')).counts.ready === 0);
 };

@@ -14,6 +14,7 @@ import {
 } from '../../ui/charts/time-chart.js';
 import { formatCount, formatDuration, hourMs, isoTime, minuteMs } from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
+import { serverNowMs } from '../../ui/time/clock.js';
 import { useNow } from '../../ui/time/time.js';
 import { PartResult } from '../reads/query-result.js';
 import { meaningOf, StatusIcon, statusLabel, type TaskStatus } from '../tasks/task-status.js';
@@ -163,7 +164,7 @@ const spanOf = (shown: ShownRange): StatisticsSpan => {
 const emptySteps = (span: StatisticsSpan): ChartSteps => {
   if (span.kind === 'fixed') return { fromMs: span.fromMs, toMs: span.toMs, stepMs: minuteMs };
   const { spanMs, stepMs } = span;
-  const toMs = Math.floor(Date.now() / stepMs) * stepMs;
+  const toMs = Math.floor(serverNowMs() / stepMs) * stepMs;
   return { fromMs: toMs - spanMs, toMs, stepMs };
 };
 
@@ -208,7 +209,7 @@ const throughputLines = [
 
 /** The part of a step that has passed. Less than a minute would turn a few tasks into a peak. */
 const elapsedMs = ({ at }: StatisticsPoint, stepMs: number): number =>
-  Math.min(stepMs, Math.max(minuteMs, Date.now() - Date.parse(at)));
+  Math.min(stepMs, Math.max(minuteMs, serverNowMs() - Date.parse(at)));
 
 const throughputOf = (points: readonly StatisticsPoint[], stepMs: number): ChartSeries[] =>
   throughputLines
