@@ -1,7 +1,8 @@
 import type { KeyOverride } from '@spool/contracts';
 import { StatusBadge } from '../../features/tasks/task-status.js';
 import { formatCounted } from '../../ui/format.js';
-import { IsolatedText } from '../../ui/text/text.js';
+import { IsolatedText, showMarks } from '../../ui/text/text.js';
+import './paused-keys-badge.css';
 
 export interface ReadOverrides {
   readonly items: readonly KeyOverride[];
@@ -18,9 +19,9 @@ export const PausedKeysBadge = ({ queue, items, isWhole }: ReadOverrides & { rea
   const bound = !isWhole && items.at(-1)?.queue === queue ? 'at least ' : '';
   const names = `${keys.slice(0, namedKeys).join(', ')}${keys.length > namedKeys ? ', …' : ''}`;
   return (
-    <>
+    <span className="paused-keys" title={showMarks(`Paused keys: ${names}`)}>
       <StatusBadge status="paused" label={`${bound}${formatCounted(keys.length, 'key')} paused`} />
-      <IsolatedText className="faint" title={names} text={names} />
-    </>
+      <IsolatedText className="faint" text={names} />
+    </span>
   );
 };
