@@ -45,7 +45,7 @@ describe('The command line: threads', () => {
     });
     await run('thread hold order-3 --reason audit');
     expect(await run('thread hold order-3 --reason look --until +15m')).toMatchObject({
-      stdout: expect.stringMatching(/^order-3 is held until .*: look/),
+      stdout: expect.stringMatching(/^order-3 is held: look/),
       stderr: expect.stringMatching(/replaces a hold without an end, by .*: audit/),
     });
   });

@@ -1,49 +1,50 @@
-import { SpoolProblem, type NewOperation } from '@spool/client';
+import { type NewOperation, SpoolProblem } from '@spool/client';
 import {
+  type DeadTask,
+  type DeadTaskGroup,
+  type DeadTaskGroupQuery,
   deadTaskGroupSort,
   deadTaskGroupStatus,
   exportFormat,
   needsTypedCount,
   withFixedAges,
-  type DeadTask,
-  type DeadTaskGroup,
-  type DeadTaskGroupQuery,
 } from '@spool/contracts';
-import { Option, type Command } from 'commander';
+import { type Command, Option } from 'commander';
 import {
   exactNumbersOption,
   jsonArgument,
   listCommand,
+  type PagingOptions,
   printList,
   subcommand,
   timeArgument,
   wholeNumberArgument,
   withKeptNumbers,
-  type PagingOptions,
 } from '../../arguments.js';
-import { withContext, type CommandContext } from '../../context.js';
+import { type CommandContext, withContext } from '../../context.js';
 import { usageError } from '../../errors.js';
 import {
   everyNumber,
   exactNumbersIn,
-  noNumber,
-  numbersKeptBy,
   type KeepsNumber,
+  noNumber,
   type NumberOptions,
+  numbersKeptBy,
 } from '../../exact-numbers.js';
-import { formatCounted, formatError, formatTime, truncate, type Column } from '../../terminal.js';
+import { RelativeArgument } from '../../server-time.js';
+import { type Column, formatCounted, formatError, formatTime, truncate } from '../../terminal.js';
 import { exportDeadTasks, type ExportOptions } from './dead-export.js';
 import { describeCause } from '../operations/operation-groups.js';
 import { noteDeadOfErrors } from '../operations/other-dead.js';
 import {
   checkMaxCount,
   runOperation,
+  type RunOptions,
   warnOfEarlierDead,
   warnOfHolds,
   warnOfPending,
   withRunOptions,
   withVerifyOptions,
-  type RunOptions,
 } from '../operations/run-operation.js';
 import { warnOfSideEffects } from '../operations/side-effects.js';
 import { printResults, showTask } from '../tasks/tasks.js';
@@ -86,7 +87,10 @@ const withDeadFilter = (command: Command): Command =>
     .option(
       '--search <text>',
       'only tasks that match a search, such as "error:deadlock attempts:>1"',
-      (text, before?: string) => withFixedAges(before === undefined ? text : `${before} ${text}`, Date.now()),
+      (text, before?: RelativeArgument) =>
+        new RelativeArgument((nowMs) =>
+          withFixedAges(before === undefined ? text : `${before.textAt(nowMs)} ${text}`, nowMs),
+        ),
     )
     .option('--from <time>', 'only tasks that died at this time or later', timeArgument)
     .option('--to <time>', 'only tasks that died before this time', timeArgument);

@@ -92,12 +92,11 @@ const withTermsOptions = (command: Command): Command =>
 
 const termsOf = ({ reason, until, for: forMs }: TermsOptions) => ({ reason, until, forMs });
 
-/** The clocks of this machine and of the database may differ. */
+/** The clocks of a replica and of the database may differ. */
 const clockToleranceMs = 10_000;
 
-const endsLaterThanAsked = ({ until }: OverrideTerms, options: TermsOptions): boolean => {
-  const askedMs =
-    options.until === undefined ? Date.now() + (options.for ?? Infinity) : Date.parse(options.until);
+const endsLaterThanAsked = ({ until }: OverrideTerms, options: TermsOptions, nowMs: number): boolean => {
+  const askedMs = options.until === undefined ? nowMs + (options.for ?? Infinity) : Date.parse(options.until);
   return (until === null ? Infinity : Date.parse(until)) > askedMs + clockToleranceMs;
 };
 
@@ -126,7 +125,11 @@ const addPause = (overrides: Command): void => {
         const end = lostEndOf(before?.pause, override.pause);
         if (end !== null)
           output.note(`The pause no longer ends by itself. To restore its end, add --shorten --until ${end}`);
-        if (shorten !== true && override.pause !== null && endsLaterThanAsked(override.pause, options))
+        if (
+          shorten !== true &&
+          override.pause !== null &&
+          endsLaterThanAsked(override.pause, options, await context.serverNowMs())
+        )
           output.note('Nothing changed: the key already had a longer pause. Add --shorten to replace it.');
       }),
     );

@@ -104,9 +104,10 @@ interface Activity {
   readonly overrides?: readonly KeyOverride[];
 }
 
-export const readActivity = async ({ client, output }: CommandContext, queue: string): Promise<Activity> => {
+export const readActivity = async (context: CommandContext, queue: string): Promise<Activity> => {
+  const { client, output } = context;
   if (output.isJson) return {};
-  const from = new Date(Date.now() - dayMs).toISOString();
+  const from = new Date((await context.serverNowMs()) - dayMs).toISOString();
   const [errors, { points }, overrides] = await Promise.all([
     ifServed(client.problems.recentErrors({ queue })),
     client.statistics.get({ queue, from, step: '5m' }),

@@ -134,10 +134,7 @@ const holdThread = async (context: CommandContext, id: string, options: HoldOpti
       held,
       `Nothing changed: ${id} stays held until you resolve its dead task ${deadTaskId}.`,
     );
-  await output.result(
-    held,
-    `${id} is held${until === null ? '' : ` until ${formatTime(until)}`}: ${options.reason}`,
-  );
+  await output.result(held, `${id} is held: ${options.reason}`);
   const replaced = earlier.find(({ queue }) => queue === held.queue);
   if (replaced === undefined || replaced.until === until) return;
   const end = replaced.until === null ? 'without an end' : `until ${formatTime(replaced.until)}`;
