@@ -1,4 +1,4 @@
-import { foldProblems, type HealthProblem, type ProblemFold } from '@spool/contracts';
+import { foldProblems, harmOf, type HealthProblem, type ProblemFold } from '@spool/contracts';
 import { compareHarm } from './problem-harm.js';
 
 /** A line of a list of problems. */
@@ -66,9 +66,12 @@ export const linesOf = (problems: readonly HealthProblem[]): ProblemLine[] => {
 export const groupByQueue = (problems: readonly HealthProblem[]): ProblemGroup[] => {
   const lines = linesOf(problems);
   return queuesOf(lines.map(({ problem }) => problem))
-    .map((queue) => ({
-      queue,
-      lines: lines.filter(({ problem }) => problem.queue === queue),
-    }))
+    .map((queue) => {
+      const caused = lines.filter(({ problem }) => problem.queue === queue);
+      // A queue's worst problem may be folded into another queue. It must not look better here than on its own page.
+      const own = linesOf(problems.filter((problem) => problem.queue === queue));
+      const isWorse = compareHarm(own, caused) < 0 && own.map(harmOf)[0] !== caused.map(harmOf)[0];
+      return { queue, lines: isWorse ? own : caused };
+    })
     .toSorted((left, right) => compareHarm(left.lines, right.lines));
 };

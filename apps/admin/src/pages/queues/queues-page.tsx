@@ -59,12 +59,14 @@ const rateColumn = (
 const nameColumn = ({ problems = [], overrides }: QueueExtras): Column<Queue> => ({
   name: 'Queue',
   cell: ({ name, paused, pauseReason, breakerStatus }) => (
-    <span className="member queue-name" title={name}>
-      <QueueLink queue={name} />
-      <ProblemBadge problems={problems.filter(({ queue }) => queue === name)} />
-      {breakerStatus?.state === 'open' && <StatusBadge status="paused" label="breaker open" />}
-      {paused && <StatusBadge status="paused" />}
-      {pauseReason !== null && <IsolatedText className="faint" title={pauseReason} text={pauseReason} />}
+    <span className="with-paused-keys">
+      <span className="member queue-name" title={name}>
+        <QueueLink queue={name} />
+        <ProblemBadge problems={problems.filter(({ queue }) => queue === name)} />
+        {breakerStatus?.state === 'open' && <StatusBadge status="paused" label="breaker open" />}
+        {paused && <StatusBadge status="paused" />}
+        {pauseReason !== null && <IsolatedText className="faint" title={pauseReason} text={pauseReason} />}
+      </span>
       {overrides !== undefined && <PausedKeysBadge queue={name} {...overrides} />}
     </span>
   ),
