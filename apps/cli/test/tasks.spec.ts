@@ -178,7 +178,7 @@ describe('The command line: the DLQ and operations', () => {
     await failCanary();
     const { code, stdout, stderr } = await following.ended();
     expect(code).toBe(1);
-    expect(stdout).toMatch(/by-group +stopped +4 +1 died again, 3 still dead +HTTP_503/);
+    expect(stdout).toMatch(/by-group +stopped +4 +1 died again, 3 not restarted +HTTP_503/);
     const [, id, group] = /spool operations resume (\d+) --group (\w+)/.exec(stderr);
     await cli.json('operations', 'resume', id, '--group', group);
     await failCanary();

@@ -440,6 +440,8 @@ export const otherDeadTasks = z.object({
   count,
   heldThreads: count.describe('How many threads these tasks hold.'),
   inOperations: count.describe('Further such tasks, which an unfinished operation has selected.'),
+  heldInOperations: count.describe('How many threads those further tasks hold.'),
+  pendingIn: pendingOperations.describe('The operation that has selected the first of those further tasks.'),
   isLowerBound: z.boolean().describe('True if there were too many tasks to check them all.'),
   ids: z.array(taskId).describe('The ids of up to 1,000 of the tasks.'),
   oldestDiedAt: timestampOut.nullable(),

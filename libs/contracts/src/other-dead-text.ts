@@ -4,23 +4,25 @@ import type { OperationDetail, OtherDeadTasks } from './operation.js';
 const counted = (count: number, one: string, several: string): string =>
   `${count.toLocaleString('en')} ${count === 1 ? one : several}`;
 
+const holdingText = (tasks: number, threads: number, isLowerBound: boolean): string =>
+  threads === 0
+    ? ''
+    : `, and ${tasks === 1 ? 'holds' : 'hold'} ${isLowerBound ? 'at least ' : ''}${counted(threads, 'thread', 'threads')}`;
+
 /** Says how many similar tasks are dead, and how many threads they hold. */
 export const describeOtherDead = ({
   count,
   heldThreads,
   isLowerBound,
-}: Pick<OtherDeadTasks, 'count' | 'heldThreads' | 'isLowerBound'>): string => {
-  const threads = `${isLowerBound ? 'at least ' : ''}${counted(heldThreads, 'thread', 'threads')}`;
-  const holding = heldThreads === 0 ? '' : `, and ${count === 1 ? 'holds' : 'hold'} ${threads}`;
-  return `${isLowerBound ? 'At least ' : ''}${counted(count, 'similar task is', 'similar tasks are')} still dead${holding}.`;
-};
+}: Pick<OtherDeadTasks, 'count' | 'heldThreads' | 'isLowerBound'>): string =>
+  `${isLowerBound ? 'At least ' : ''}${counted(count, 'similar task is', 'similar tasks are')} still dead${holdingText(count, heldThreads, isLowerBound)}.`;
 
 /** Says why an ended restart cannot offer every similar dead task. Null if it can. */
 export const describeUnoffered = ({ otherDead, finishedAt }: OperationDetail): string | null => {
   if (otherDead === undefined || finishedAt === null) return null;
-  const { count, inOperations, isLowerBound } = otherDead;
+  const { count, inOperations, heldInOperations, isLowerBound } = otherDead;
   if (inOperations > 0)
-    return `${isLowerBound ? 'At least ' : ''}${counted(inOperations, 'similar dead task waits', 'similar dead tasks wait')} in another operation.`;
+    return `${isLowerBound ? 'At least ' : ''}${counted(inOperations, 'similar dead task waits', 'similar dead tasks wait')} in another operation${holdingText(inOperations, heldInOperations, isLowerBound)}.`;
   return isLowerBound && count === 0 ? 'Similar tasks may still be dead: there are too many to check.' : null;
 };
 

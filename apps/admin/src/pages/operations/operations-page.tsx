@@ -15,9 +15,8 @@ const route = getRouteApi('/console/operations');
 /** The figure that matters most now. The list does not follow a restart that has left many tasks dead. */
 const describeResult = ({ action, done, current }: Operation): string => {
   if (current === undefined) return `${formatCount(done)} ${doneWord(action)}`;
-  return current.dead > 0
-    ? `${formatCount(current.dead)} still dead`
-    : `${formatCount(current.completed)} completed`;
+  const dead = current.dead + current.pending;
+  return dead > 0 ? `${formatCount(dead)} still dead` : `${formatCount(current.completed)} completed`;
 };
 
 const textColumn = (name: string, textOf: (operation: Operation) => string | null): Column<Operation> => ({

@@ -10,6 +10,7 @@ import { useRestartRest } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
 import { showFailure } from '../../features/changes/toasts.js';
 import { isFinished } from '../../features/operations/operation-text.js';
+import { PendingNotice } from '../../features/operations/pending-operations.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
 import { formatCounted } from '../../ui/format.js';
 import { RelativeTime } from '../../ui/time/time.js';
@@ -70,8 +71,7 @@ const OwnDead = ({ operation }: OperationProps) => {
 };
 
 const similarities: Readonly<Record<OtherDeadTasks['matchedBy'], string>> = {
-  filter:
-    'Similar tasks match the filter apart from its end time, or hold a thread with the same error or of this restart.',
+  filter: 'Similar tasks match the filter, have the same error, or hold a thread of this restart.',
   errors: 'Similar tasks have the same queue and error, or hold a thread of this restart.',
 };
 
@@ -89,7 +89,8 @@ const OtherDead = ({ operation }: OperationProps) => {
     <section className="other-dead" aria-label="Similar dead tasks">
       <div className="still-dead">
         <strong aria-live="polite">{describeOtherDead(otherDead)}</strong>
-        {ids.length === count ? (
+        {/* While this restart is stopped, its error may not be fixed, and a second restart would stop too. */}
+        {ids.length === count && isFinished(operation) ? (
           <RestartRest
             operation={operation}
             label={`Restart ${formatCounted(count, 'similar task')}`}
@@ -98,7 +99,6 @@ const OtherDead = ({ operation }: OperationProps) => {
         ) : (
           <ActionButton
             label="Preview their restart"
-            variant="filled"
             onClick={() => void navigate({ to: '/operations/plan', search })}
           />
         )}
@@ -124,6 +124,7 @@ export const StillDead = ({ operation }: OperationProps) => {
     <>
       <OwnDead operation={operation} />
       {unoffered !== null && <p className="still-dead">{unoffered}</p>}
+      {unoffered !== null && <PendingNotice lead="See" operations={operation.otherDead?.pendingIn} />}
       <OtherDead operation={operation} />
     </>
   );

@@ -7,6 +7,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { idsOf, indexBy } from '../../shared/collections.js';
 import { isoTimeOrNull } from '../../shared/time.js';
+import { findOperationOfDead, hidePending } from '../../store/operations/pending-operations.js';
 import { selectGroupsTouched } from '../../store/operations/previewed-groups.js';
 import {
   readGroupsOfTasks,
@@ -88,6 +89,7 @@ export const findOtherDead = async (
     ).values(),
   ].filter(({ id }) => !ownIds.has(id));
   const free = others.filter(({ isTaken }) => !isTaken).sort((left, right) => left.diedAtMs - right.diedAtMs);
+  const taken = others.filter(({ isTaken }) => isTaken);
   const ids = idsOf(free);
   const selection = {
     action: 'restart',
@@ -100,7 +102,9 @@ export const findOtherDead = async (
     matchedBy,
     count: free.length,
     heldThreads: free.filter(({ holdsThread }) => holdsThread).length,
-    inOperations: others.length - free.length,
+    inOperations: taken.length,
+    heldInOperations: taken.filter(({ holdsThread }) => holdsThread).length,
+    pendingIn: taken[0] && (await hidePending(sql, await findOperationOfDead(sql, taken[0].id), caller)),
     isLowerBound: !(hasEveryGroup && hasEveryThread && reads.every(({ isWhole }) => isWhole)),
     ids: ids.slice(0, limits.batchItems),
     oldestDiedAt: isoTimeOrNull(free[0]?.diedAtMs ?? null),

@@ -209,7 +209,10 @@ const selectThread = async (
   const tasks: TaskRecord[] = [];
   if (action !== 'hold' && action !== 'release') {
     if (!coversHold || hold.deadTaskId === null)
-      throw new SpoolError('conflict', `Thread "${threadId}" is not held by a dead task.`);
+      throw new SpoolError(
+        'conflict',
+        `Thread "${threadId}" is not held by a dead task${covered === null ? '' : ' of your queues'}.`,
+      );
     const dead = await readTask(sql, hold.deadTaskId);
     if (dead?.state === 'DEAD') tasks.push(dead);
     else if (action === 'retry')

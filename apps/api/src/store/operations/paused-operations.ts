@@ -26,8 +26,8 @@ export interface PausedOperation {
    */
   readonly groups?: { readonly total: number; readonly stopped: number } | undefined;
   /**
-   * When the operation last restarted a task, or when it was created if it has restarted none. This stands in for the
-   * time of the pause, which is not stored.
+   * The scheduled time of the operation's last restart, but not before its creation, because a task that held its
+   * thread keeps its old time. This stands in for the time of the pause, which is not stored.
    */
   readonly lastActiveAtMs: number;
 }
@@ -39,7 +39,7 @@ export interface PausedOperation {
 const most = { idle: 2_000, paused: 100 } as const;
 const selectPaused = `
   SELECT /* scan: the newest operations that need no job */ id, action, canary, total, done, failed, active_at
-  FROM (SELECT id, action, state, canary, total, done, failed, COALESCE(last_restart_at, created_at) AS active_at
+  FROM (SELECT id, action, state, canary, total, done, failed, GREATEST(COALESCE(last_restart_at, created_at), created_at) AS active_at
     FROM operations FORCE INDEX (operations_by_attention)
     WHERE attention = ${attention.none} ORDER BY id DESC LIMIT ${most.idle}) o
   WHERE state = 'paused' AND total > done + failed ORDER BY id DESC LIMIT ${most.paused}`;

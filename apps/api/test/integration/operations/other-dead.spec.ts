@@ -81,19 +81,20 @@ describe('The similar dead tasks of a restart', () => {
   });
 
   it('are named but not offered while another operation has them', async () => {
-    const queue = await here.makeQueue();
-    await makeDead(here, queue, repeat(4, {}));
+    const queue = await holdingQueue();
+    for (const type of repeat(4, 'Carrier')) await die(queue, type);
     const { id } = await operations.run({ action: 'restart', filter: { queue }, first: 1 });
     await workOff(here, queue);
-    expect((await operations.get(id)).otherDead).toMatchObject({ count: 3, heldThreads: 0 });
+    expect((await operations.get(id)).otherDead).toMatchObject({ count: 3, heldThreads: 3 });
     const other = await operations.create({ action: 'restart', filter: { queue }, canary: 1 });
     await operations.untilState(other.id, 'canary');
     const result = await operations.get(id);
     expect([result.otherDead.ids, describeAllClear(result), describeUnoffered(result)]).toEqual([
       [],
       null,
-      '2 similar dead tasks wait in another operation.',
+      '2 similar dead tasks wait in another operation, and hold 2 threads.',
     ]);
+    expect(result.otherDead.pendingIn).toMatchObject([{ id: other.id }]);
   });
 
   it('are a lower bound if there are too many @slow', async () => {

@@ -36,7 +36,7 @@ const describeResult = (group: OperationGroup): string => {
     [verified.deleted, 'cancelled or deleted'],
     [failed, 'could not be restarted'],
     [undone, 'undone'],
-    [pending - blocked, 'still dead'],
+    [pending - blocked, 'not restarted'],
     [blocked, 'kept back for the order of their threads'],
   ] as const;
   const own = counts.flatMap(([count, text]) => (count > 0 ? `${count.toLocaleString('en')} ${text}` : []));

@@ -1,6 +1,7 @@
 /** Names the dead tasks that a restart did not cover. Restarting them is left to the operator. */
 import {
   describeOtherDead,
+  describePending,
   describeUnoffered,
   limits,
   type OperationDetail,
@@ -14,12 +15,14 @@ import { ifReadable } from './side-effects.js';
 const groupIds = (groups: readonly Pick<PreviewedGroup, 'group'>[]): string =>
   groups.map(({ group }) => group).join(',');
 
-const offer = 'To preview and confirm a restart: spool dead restart --group';
+const offer = 'To preview and confirm a restart by these errors: spool dead restart --group';
 
 export const noteOtherDead = ({ output }: CommandContext, operation: OperationDetail): void => {
   const unoffered = describeUnoffered(operation);
   if (unoffered !== null) output.note(unoffered);
   const { otherDead } = operation;
+  if (unoffered !== null)
+    for (const other of otherDead?.pendingIn ?? []) output.note(`See ${describePending(other)}.`);
   if (otherDead === undefined || otherDead.count === 0) return;
   const { groups, count, heldThreads, oldestDiedAt, isLowerBound } = otherDead;
   output.note(describeOtherDead(otherDead));
