@@ -136,6 +136,7 @@ describe('The search of dead tasks', () => {
     await button(page, 'Restart 3 tasks').click();
 
     await expectShown(page.getByRole('heading', { name: /^Restart of 3 tasks/ }));
+    await page.getByText('Details', { exact: true }).click();
     await expectShown(page.getByText('search error:deadlock'));
     await page.goBack();
     await expectValue(page.getByLabel('Only the first'), '3');
