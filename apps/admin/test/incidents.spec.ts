@@ -102,7 +102,7 @@ const expectQueues = async (truth) => {
   for (const { queue, causes } of truth) {
     await stage.open(`/queues/${queue}`);
     await expectShown(page.getByRole('heading', { name: queue, exact: true }));
-    for (const cause of new Set(causes))
+    for (const cause of new Set<string>(causes))
       await expectText(
         page,
         `behind ${cause}. ${causes.filter((one) => one === cause).length} tasks of ${queue} have waited`,

@@ -98,7 +98,7 @@ export class BareStore {
     const claim = await this.transactions.run({ kind: 'other' }, (transaction) =>
       claimTasks(transaction, [{ queueName, requests: [request] }]),
     );
-    return (await sharesOf(claim))[0] ?? [];
+    return sharesOf(claim)[0] ?? [];
   }
 
   /** Applies outcomes to live tasks; returns each task's promoted head. */
@@ -132,8 +132,8 @@ export class BareStore {
 }
 
 /** The tasks of each request of committed claims. */
-export const sharesOf = async (claims: readonly Claim[]): Promise<(readonly ClaimedTask[])[]> =>
-  (await Promise.all(claims.map((claim) => claim.shares()))).flat();
+export const sharesOf = (claims: readonly Claim[]): (readonly ClaimedTask[])[] =>
+  claims.flatMap((claim) => claim.shares());
 
 /** One store for all tests of a file. */
 export const setUpStore = (): BareStore => {

@@ -105,7 +105,11 @@ export const insertLeasesOf = async (
     await readClaimed();
     await undoClaim(transactions, [...claimed.values()].flat(2));
   });
-  return (chosen) => claimed.get(chosen) ?? [];
+  return (chosen) => {
+    const shares = claimed.get(chosen);
+    if (shares === undefined) throw new Error('The tasks of a claim were read before its commit.');
+    return shares;
+  };
 };
 
 const withId = (task: ReadyTask, newIds: readonly string[] | undefined): ReadyTask =>

@@ -120,7 +120,7 @@ describe('A transaction that stalls', () => {
     const many = await elsewhere.dequeue(queue, { max: 500 });
     expect(idsOf([...one, ...many])).toEqual(enqueued.slice(500, 1_001));
     frozen.thaw.send();
-    const taken = (await sharesOf(await taking)).flat();
+    const taken = sharesOf(await taking).flat();
     expect(idsOf(taken)).toEqual(enqueued.slice(0, 500));
     for (const held of [one, many, taken]) await here.complete(held);
   });

@@ -257,7 +257,7 @@ describe('A dequeue', () => {
       );
       return await claimTasks(new TaskTransaction(watched), [{ queueName: 'orders', requests: [demand] }]);
     });
-    expect(await sharesOf(await taking)).toEqual([[]]);
+    expect(sharesOf(await taking)).toEqual([[]]);
     expect(await store.take(10)).toEqual([]);
     await setPaused(0);
     const taken = await store.take(10);
@@ -282,7 +282,7 @@ describe('An exchange', () => {
           { queueName: 'orders', requests: [{ max: 10, workerId: 'worker-1', keepaliveTimeoutMs: null }] },
         ]);
       });
-      expect(await sharesOf(claim)).toMatchObject([[{ id: nextId, attempt: 1 }]]);
+      expect(sharesOf(claim)).toMatchObject([[{ id: nextId, attempt: 1 }]]);
       expect(await store.database.read((sql) => readWholeTask(sql, nextId))).toMatchObject({
         task: { attempt: 1 },
       });
@@ -315,6 +315,6 @@ it.each([
     const claim = await transactions.run({ kind: 'dequeue' }, (transaction) =>
       claimTasks(transaction, [{ queueName: queue, requests: [request] }]),
     );
-    expect(idsOf((await sharesOf(claim)).flat())).toEqual([moved, last.id]);
+    expect(idsOf(sharesOf(claim).flat())).toEqual([moved, last.id]);
   },
 );
