@@ -5,6 +5,7 @@ import { times } from './timers.js';
 it('The times that tests can set have their values for production', () => {
   expect(times).toEqual({
     stallMs: 150,
+    readyTasksMs: 1_000,
     separatedMs: 5_000,
     fewTasksMs: 1_000,
     maxIdleMs: 2_000,
