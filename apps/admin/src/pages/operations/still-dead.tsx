@@ -120,11 +120,14 @@ const OtherDead = ({ operation }: OperationProps) => {
 
 export const StillDead = ({ operation }: OperationProps) => {
   const unoffered = describeUnoffered(operation);
+  const others = operation.otherDead?.pendingIn;
+  // The page already names the operations that came before this one.
+  const isNamed = operation.pendingIn?.some(({ id }) => id === others?.[0]?.id) === true;
   return (
     <>
       <OwnDead operation={operation} />
       {unoffered !== null && <p className="still-dead">{unoffered}</p>}
-      {unoffered !== null && <PendingNotice lead="See" operations={operation.otherDead?.pendingIn} />}
+      {unoffered !== null && !isNamed && <PendingNotice lead="See" operations={others} />}
       <OtherDead operation={operation} />
     </>
   );
