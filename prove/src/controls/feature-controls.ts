@@ -351,7 +351,7 @@ export const featureControls: readonly Control[] = [
   {
     name: 'leases get no grace after an outage',
     layers: wrongEngine('grace.js', 'expiredForMs = 0) => {', 'expiredForMs = 0) => { return false;'),
-    reason: /^R7: \d+ finished tasks ran again/,
+    reason: /^R7: a result was refused during the grace/,
     trouble: 'none',
     failover: losslessOutage(40_000),
     needsMinutes: true,

@@ -188,6 +188,8 @@ export const lossyPromotionDuringBackup: Failover = {
 };
 
 const inDoubtMs = 300;
+/** Well within the grace, but late enough that a replica without a grace would have ended the lease. */
+const lateReportMs = 8_000;
 
 /** No primary for this time. The standby is semi-synchronous, so it has every confirmed commit. */
 export const losslessOutage = (durationMs: number): Failover => ({
@@ -202,6 +204,9 @@ export const losslessOutage = (durationMs: number): Failover => ({
     await queues.put(queue, {});
     await tasks.enqueue(queue, { payload: null });
     if (!(await dequeue('dies'))) throw new Error('The worker that is to die got no task.');
+    await tasks.enqueue(queue, { payload: null });
+    const [late] = (await tasks.dequeue(queue, { workerId: 'reports-late' })).tasks;
+    if (late === undefined) throw new Error('The worker that is to report late got no task.');
     // The commits of this moment reach the standby, but Spool never learns their outcome.
     pair.standby.signal('SIGSTOP');
     await pause(inDoubtMs);
@@ -210,6 +215,10 @@ export const losslessOutage = (durationMs: number): Failover => ({
     await pause(durationMs);
     await pair.promote('cut');
     await run.expectWrites(resumeWithinMs);
+    await pause(lateReportMs);
+    await tasks.complete(late.id, { leaseToken: late.leaseToken }).catch((error: unknown) => {
+      run.findings.push({ rule: 'R7', text: `a result was refused during the grace: ${String(error)}` });
+    });
     const otherwise = 'the task of a dead worker was not handed out again';
     await run.expectWithin(lapseWithinMs, () => dequeue('lives'), 'stuck', otherwise);
   },

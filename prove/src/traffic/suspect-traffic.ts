@@ -19,6 +19,8 @@ const roundTimeoutMs = 60_000;
 /** No attempt of these tasks fails in another way than by a lapse, so the third attempt is that of a suspect. */
 const isSuspect = ({ attempt }: ClaimedTask): boolean => attempt > 2;
 
+const completionOf = ({ id, token }: ClaimedTask): Item => ({ verb: 'complete', id, token });
+
 /** Lets tasks lapse twice. Workers then race for them and for new tasks, each with calls to all replicas and queues. */
 export class SuspectTraffic {
   readonly findings: Finding[] = [];
@@ -49,6 +51,7 @@ export class SuspectTraffic {
   private async runRound(): Promise<void> {
     const untilMs = performance.now() + roundTimeoutMs;
     await Promise.all(queues.map((queue) => this.makeSuspects(queue, untilMs)));
+    await this.askBesideIsolated();
     for (const queue of queues) await this.enqueue(queue);
     const isOpen = (): boolean => this.completed < this.sent && performance.now() < untilMs;
     const workers = Array.from({ length: workerCount }, (_, index) => ({
@@ -62,6 +65,25 @@ export class SuspectTraffic {
         rule: 'stuck',
         text: `${this.sent - this.completed} tasks beside suspects did not run`,
       });
+  }
+
+  /**
+   * Asks for a suspect of the shared queue while holding an isolated suspect. The race seldom has this order, because
+   * workers take many shared suspects at once, and so finish them first.
+   */
+  private async askBesideIsolated(): Promise<void> {
+    const client = this.client('worker-0');
+    const take = async (queue: string, waitMs: number): Promise<readonly ClaimedTask[]> => {
+      const claim = { max: 1, waitMs, workerId: client.name, keepaliveTimeoutMs: safeLeaseMs };
+      return (await client.dequeue(queue, claim)).response?.claimed ?? [];
+    };
+    const [isolated] = await take(queues[0], 10 * crashingLeaseMs);
+    if (isolated === undefined) throw new Error('No isolated suspect was handed out.');
+    const others = await take(sharedQueue, 3 * crashingLeaseMs);
+    for (const { id } of isSuspect(isolated) ? others.filter(isSuspect) : [])
+      this.findings.push({ rule: 'R33', text: `${client.name} got the suspect ${id} beside ${isolated.id}` });
+    const { response } = await client.settle([isolated, ...others].map(completionOf));
+    this.completed += response?.results.filter(({ status }) => status === 'ok').length ?? 0;
   }
 
   private async enqueue(queue: string): Promise<void> {
@@ -117,7 +139,7 @@ export class SuspectTraffic {
         queuesOfSuspects.set(id, queue);
         this.suspectsRun += 1;
       }
-      items = response.claimed.map(({ id, token }): Item => ({ verb: 'complete', id, token }));
+      items = response.claimed.map(completionOf);
       if (items.length > 0) await pause(this.random.between(1, 20));
     }
   }
