@@ -16,7 +16,7 @@ jest.setTimeout(600_000);
 const spool = setUpSpool();
 const database = forAllTests(createTestDatabase, (created) => created.drop());
 const { devDependencies } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
-const packages = 'next@14.2.35 react@18.3.1 react-dom@18.3.1 drizzle-orm@0.45.4 mysql2@3.24.6 undici@7.30.5';
+const packages = 'next@14.2.35 react@18.3.1 react-dom@18.3.1 drizzle-orm@0.45.4 mysql2@3.27.0 undici@7.30.5';
 let folder: string;
 
 const save = (file: string, text: string): void => {

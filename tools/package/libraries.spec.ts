@@ -37,7 +37,7 @@ const expectLicenceAndLinks = (folder: string, name: string): void => {
   );
 };
 
-const nest = ['@nestjs/common@12.5.1', '@nestjs/core@12.5.1', 'reflect-metadata@0.2.2', 'rxjs@7.8.2'];
+const nest = ['@nestjs/common@12.8.0', '@nestjs/core@12.8.0', 'reflect-metadata@0.2.2', 'rxjs@7.8.2'];
 
 const nestProgram = (client: string): string => `
   import 'reflect-metadata';

@@ -19,7 +19,7 @@ beforeEach(async () => {
 afterEach(() => rm(directory, { recursive: true, force: true }));
 
 async function execute(url: string, statement: string): Promise<RowDataPacket[]> {
-  const connection = await createConnection(url);
+  const connection = await createConnection({ uri: url, allowPublicKeyRetrieval: true });
   try {
     const [rows] = await connection.query<RowDataPacket[]>(statement);
     return rows;

@@ -8,9 +8,14 @@ import { adminPassword } from '@spool/test-bed/support/spool.js';
 import { enterCredentials, setUpConsole, signOut, toast } from './support/console.js';
 import { expectGone, expectShown, expectText, expectValue } from './support/page-checks.js';
 
-const stage = setUpConsole(async ({ client }) => void (await client.queues.put('orders', {})), {
-  SPOOL_PUSH_ALLOW: '127.0.0.1',
-});
+const stage = setUpConsole(
+  async ({ client }) => {
+    await client.queues.put('orders', {});
+  },
+  {
+    SPOOL_PUSH_ALLOW: '127.0.0.1',
+  },
+);
 
 const edited = '{"iban":"DE02"}';
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();

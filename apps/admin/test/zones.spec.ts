@@ -5,7 +5,9 @@ import { enqueue } from '@spool/test-bed/support/picture.js';
 import { paletteField, setUpConsole, toast } from './support/console.js';
 import { expectGone, expectShown, expectText, expectValue } from './support/page-checks.js';
 
-const stage = setUpConsole(async ({ client }) => void (await client.queues.put('zoned', {})));
+const stage = setUpConsole(async ({ client }) => {
+  await client.queues.put('zoned', {});
+});
 
 const typed = '2099-01-02T03:04';
 

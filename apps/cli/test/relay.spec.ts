@@ -339,6 +339,18 @@ describe.each(shopKinds)('The relay on %s', (kind) => {
     await send('again');
   });
 
+  it('signs in with a password and without TLS', async () => {
+    await sql(`CREATE USER plain ${isMysql ? 'IDENTIFIED BY' : 'PASSWORD'} '${password}'`);
+    await sql('GRANT SELECT ON spool_outbox TO plain');
+    const withoutTls = cli({
+      SPOOL_OUTBOX_DATABASE_URL: shop().url.replace('relay@', 'plain@'),
+      SPOOL_OUTBOX_DATABASE_TLS: 'off',
+      SPOOL_OUTBOX_DATABASE_TLS_CA: '',
+    });
+
+    expect(await withoutTls.json('relay', 'refused')).toMatchObject({ items: [] });
+  });
+
   it('verifies the certificate as far as the mode says, and prints no password', async () => {
     const byAddress = shop().url.replace('localhost', '127.0.0.1');
     const withPassword = shop().url.replace('@', `:${encodeURIComponent(password)}@`);

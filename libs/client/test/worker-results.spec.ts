@@ -59,7 +59,12 @@ describe('A handler that is a generator function', () => {
   };
 
   it.each(Object.entries(generators))('fails its attempt: %s', async (_, handle) => {
-    const dropping = { handlers: handle, onRun: async (_task, next) => void (await next()) };
+    const dropping = {
+      handlers: handle,
+      onRun: async (_task, next) => {
+        await next();
+      },
+    };
     for (const form of [...formsOf(handle), { handlers: handle.bind(null) }, dropping])
       expect(await run(form)).toMatchObject({ state: 'DEAD', error: { type: 'LAZY_RESULT' } });
   });
@@ -128,7 +133,13 @@ describe('An Observable that a handler returns', () => {
 
   it('causes a warning if middleware returns nothing in its place', async () => {
     const { lines, logger } = recordingLogger();
-    const task = await run({ handlers: () => of(1), onRun: async (_, next) => void (await next()), logger });
+    const task = await run({
+      handlers: () => of(1),
+      onRun: async (_, next) => {
+        await next();
+      },
+      logger,
+    });
     expect([task?.state, lines]).toEqual(['COMPLETED', [expect.stringContaining('middleware')]]);
   });
 

@@ -59,7 +59,7 @@ const startPostgres = async (folder: string, options: { cwd: string }): Promise<
   );
   await writeFile(
     `${folder}/data/pg_hba.conf`,
-    'host all root 127.0.0.1/32 trust\nhostssl all relay 127.0.0.1/32 scram-sha-256\nlocal all all scram-sha-256\n',
+    'host all root 127.0.0.1/32 trust\nhostssl all relay 127.0.0.1/32 scram-sha-256\nhost all plain 127.0.0.1/32 scram-sha-256\nlocal all all scram-sha-256\n',
   );
   // An option of the command would win over a test's ALTER SYSTEM.
   await appendFile(`${folder}/data/postgresql.conf`, 'ssl = on\n');
@@ -85,7 +85,9 @@ const startPostgres = async (folder: string, options: { cwd: string }): Promise<
       ),
     );
     // SIGQUIT ends all its processes without a checkpoint.
-    return async () => void (child.kill('SIGQUIT') && (await exit));
+    return async () => {
+      if (child.kill('SIGQUIT')) await exit;
+    };
   };
   let crash = await start();
   await pool.query(`CREATE USER relay PASSWORD '${password}'`);

@@ -52,12 +52,14 @@ const sharedSslOptionsOf = (tls: DatabaseTls): SslOptions => {
   return shared.options;
 };
 
-/**
- * Whether the password may be sent in clear text. Without this check, the driver would send the password over any
- * connection, even an intercepted one.
- */
-export const mayUseCleartext = (server: DatabaseServer): boolean =>
-  server.allowsCleartext === true && protectsPassword(parseDatabaseUrl(server.url), tlsOf(server));
+/** How the driver may send the password. */
+export const authenticationOf = (server: DatabaseServer) => ({
+  // Without this check, the driver would send the password in clear text over any connection, even an intercepted one.
+  enableCleartextPlugin:
+    server.allowsCleartext === true && protectsPassword(parseDatabaseUrl(server.url), tlsOf(server)),
+  // Without TLS, MySQL's default authentication encrypts the password with a key that the driver must request.
+  allowPublicKeyRetrieval: true,
+});
 
 /**
  * The options of every connection. TypeORM and the driver never get the URL, because each would parse it differently.

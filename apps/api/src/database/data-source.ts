@@ -6,10 +6,10 @@ import { type Config, ConfigError } from '../config/config.js';
 import { databaseTlsOf } from '../config/database-tls.js';
 import { parseDatabaseUrl } from '../config/database-url.js';
 import {
+  authenticationOf,
   connectionOptionsOf,
   connectSocket,
   type DatabaseServer,
-  mayUseCleartext,
   tlsOf,
 } from './connection-options.js';
 import { isServerError } from './database-error.js';
@@ -94,7 +94,7 @@ const connect = async (server: DatabaseServer, connectTimeout: number): Promise<
     return await createConnection({
       ...connectionOptionsOf(server),
       stream: socketOpenerOf(server),
-      enableCleartextPlugin: mayUseCleartext(server),
+      ...authenticationOf(server),
       connectTimeout,
     });
   } catch (error) {
@@ -246,7 +246,7 @@ export const dataSourceOptions = (
     maxIdle: Math.max(1, poolSize - 1),
     idleTimeout: idleTimeoutMs,
     stream: socketOpenerOf(server),
-    enableCleartextPlugin: mayUseCleartext(server),
+    ...authenticationOf(server),
     // Else the driver captures the stack of every query.
     trace: false,
     queryFormat: (statement: string, parameters?: readonly unknown[]) =>

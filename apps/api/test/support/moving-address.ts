@@ -34,7 +34,9 @@ export const followFor10s = async (...replicas): Promise<void> => {
 export const setUpMovingAddress = () => {
   const servers = forAllTests(
     () => startTwoServers(process.env['SPOOL_TEST_DATABASE_URL']),
-    async (both) => void (await Promise.all(both.map((server) => server.close()))),
+    async (both) => {
+      await Promise.all(both.map((server) => server.close()));
+    },
   );
   const cleanUps = [];
   afterEach(async () => {

@@ -121,7 +121,7 @@ class Upgrade {
   }
 
   private async connect(url: string): Promise<Connection> {
-    const connection = await createConnection(url);
+    const connection = await createConnection({ uri: url, allowPublicKeyRetrieval: true });
     this.cleanUps.push(() => connection.destroy());
     return connection;
   }

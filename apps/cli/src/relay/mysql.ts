@@ -16,6 +16,8 @@ export const connect: Connect = async (settings, socket) => {
       : { stream: socket.connect(socketPath), socketPath }),
     ...(tls !== null && { ssl: tls }),
     enableCleartextPlugin: allowsCleartext,
+    // Without TLS, MySQL's default authentication encrypts the password with a key that the driver must request.
+    allowPublicKeyRetrieval: true,
   }).catch((error: unknown) => {
     if (!(error instanceof Error && 'code' in error && error.code === 'MYSQL_CLEAR_PASSWORD_NOT_ENABLED'))
       throw error;

@@ -147,6 +147,7 @@ const ofMysql = {
   transaction_isolation: 'SERIALIZABLE',
   transaction_read_only: 1,
   max_execution_time: 1,
+  session_track_gtids: 'ALL_GTIDS',
   sql_require_primary_key: 1,
 };
 
@@ -165,6 +166,8 @@ const hostileSettings = (): Readonly<Record<string, string | number>> => ({
   max_allowed_packet: 16 * 1024 * 1024,
   max_join_size: 1,
   max_sort_length: 64,
+  session_track_state_change: 1,
+  session_track_transaction_info: 'CHARACTERISTICS',
   sql_auto_is_null: 1,
   sql_mode: 'ANSI,NO_BACKSLASH_ESCAPES,PIPES_AS_CONCAT,NO_ZERO_DATE',
   sql_safe_updates: 1,
