@@ -51,8 +51,8 @@ export const scheduleRestart = (requestedAtMs: number | null, nowMs: number): nu
 
 /**
  * Chooses the scheduled time for restarting a task whose death has put its thread on hold (R23). Unless a future time
- * is requested, the task keeps its old time, so that it is due at once. That old time is capped at now, because it can
- * lie in the future if the task expired before it was due.
+ * is requested, the task is due at once and keeps its old time, which gives it its old place in the order. That time
+ * is capped at now, because it can lie in the future if the task expired before it was due.
  */
 export const scheduleRetryInFront = (requestedAtMs: number | null, dead: Member, nowMs: number): number =>
   requestedAtMs !== null && requestedAtMs > nowMs ? requestedAtMs : Math.min(dead.scheduledAtMs, nowMs);
@@ -144,7 +144,8 @@ export interface Overtake {
 }
 
 /**
- * Compares turns in enqueue order, which is the order of task ids. A restarted task uses the id it had when it died.
+ * Compares turns in enqueue order. Task ids give that order, because they grow with each enqueue. A restarted task
+ * stands for its dead task, so it uses the id that it had when it died.
  */
 const compareArrivals = (left: Turn, right: Turn): number =>
   compareTaskIds(left.restartedFrom ?? left.taskId, right.restartedFrom ?? right.taskId);
@@ -194,7 +195,11 @@ export const isLaterTask = (dead: PlacedTask, task: PlacedTask): boolean => {
   return compareTaskIds(restartedFrom ?? task.id, deadOrigin ?? dead.id) > 0;
 };
 
-/** Whether a thread has moved past a dead task: `completed` comes later in the thread, and finished after the death. */
+/**
+ * Whether a thread has moved past a dead task: `completed` comes later in the thread, and finished after the death.
+ * This compares places in the thread, while {@link overtakeOf} compares the order of enqueues. The two orders differ,
+ * because a task that is enqueued later can request an earlier time.
+ */
 export const hasRunPast = (
   dead: PlacedTask & { readonly diedAtMs: number },
   completed: PlacedTask & { readonly endedAtMs: number },

@@ -57,7 +57,8 @@ export class StatementQueue {
 
   /**
    * Queues a statement without sending it, and returns a function that waits for its response. Calling that function
-   * also sends the statement if it is still queued.
+   * also sends the statement if it is still queued. Otherwise the caller could wait for ever, and keep its locks,
+   * because no later statement would come to send the packet.
    */
   sendLazily(statement: string, parameters: readonly unknown[]): () => Promise<unknown> {
     let queued: QueuedStatement;
