@@ -94,6 +94,11 @@ const fill = async (database: StoredDatabase, withReplica: WithReplica) => {
     await database.query(`
       INSERT INTO slow_queues (queue_id, slow_since, seen_at, read_ms)
       SELECT MIN(id), NOW(3) - INTERVAL 2 HOUR, NOW(3) - INTERVAL 1 HOUR, 20 FROM queues`);
+  // Only a failover leaves a missing commit. This commit has arrived, so no replica reports a loss.
+  if ('missing_commits' in (await database.readTables()))
+    await database.query(`
+      INSERT INTO missing_commits (mark, committed_at, changed_at)
+      SELECT mark, made_at, NOW(3) FROM transaction_marks ORDER BY made_at DESC LIMIT 1`);
   return secrets;
 };
 
