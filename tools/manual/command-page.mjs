@@ -80,13 +80,56 @@ const listOf = ({ name, usage, description, commands }) =>
 
 const blockOf = (/** @type {string} */ help) => `\`\`\`text\n${help}\n\`\`\``;
 
-/** @type {(command: Command, level: string) => string[]} */
-const sectionsOf = ({ name, description, help, commands }, level) => [
-  `${level} ${name}`,
-  description,
-  blockOf(help),
-  ...commands.flatMap((command) => sectionsOf(command, '###')),
-];
+/** The options of a help text, each with the lines of its description. */
+const optionsOf = (/** @type {string} */ help) =>
+  /^Options:(\n.+)+/m.exec(help)?.[0].match(/\n {2}-.*(\n {3}.*)*/g) ?? [];
+
+const flagOf = (/** @type {string} */ option) => /--[a-z-]+/.exec(option)?.[0] ?? '';
+
+/** The lines of an option break at different places in different commands. */
+const unwrapped = (/** @type {string} */ option) => option.replaceAll(/\s+/g, ' ');
+
+/** @type {(title: string, command: string, flags: RegExp) => Promise<{ title: string, options: string[] }>} */
+async function readOptionSet(title, command, flags) {
+  const { help } = await readCommand(command.split(' '));
+  const options = optionsOf(help).filter((option) => flags.test(flagOf(option)));
+  if (options.length === 0) throw new Error(`spool ${command} has none of the options of "${title}".`);
+  return { title, options };
+}
+
+/** The page prints these once. A command links to a set only if it has all its options, in the same words. */
+const optionSets = await Promise.all([
+  readOptionSet('Options of lists', 'queues list', /^--(limit|all|cursor)$/),
+  readOptionSet('Options of a queue', 'queues set', /^--/),
+  readOptionSet('Filters of dead tasks', 'dead list', /^--(?!(limit|all|cursor)$)/),
+  readOptionSet('Filters of tasks', 'bulk cancel', /^--(ids|queue|thread|type|tag|join|priority|limit-key)$/),
+  readOptionSet('Time filters', 'bulk cancel', /^--(from|to)$/),
+  readOptionSet('Options of bulk changes', 'bulk cancel', /^--(rate|reason|max-count|dry-run|no-wait|yes)$/),
+]);
+
+const linkTo = (/** @type {string} */ title) =>
+  `[${title.toLowerCase()}](#${title.toLowerCase().replaceAll(' ', '-')})`;
+
+/** @type {(command: Command, parent?: Command) => string[]} */
+function sectionsOf(command, parent) {
+  const options = new Map(optionsOf(command.help).map((option) => [unwrapped(option), option]));
+  const sets = optionSets.filter((set) => set.options.every((option) => options.has(unwrapped(option))));
+  const parts = sets
+    .flatMap((set) => set.options)
+    .reduce((help, option) => help.replace(options.get(unwrapped(option)) ?? '', ''), command.help)
+    .split('\n\n')
+    .filter((part) => part !== 'Options:');
+  const own = parts.filter((part) => !parent?.help.split('\n\n').includes(part));
+  const links = new Intl.ListFormat('en-GB').format(sets.map(({ title }) => `the ${linkTo(title)}`));
+  return [
+    `${parent ? '###' : '##'} ${command.name}`,
+    command.description,
+    blockOf(own.join('\n\n')),
+    ...(sets.length > 0 ? [`This command takes ${links}.`] : []),
+    ...(parent && own.length < parts.length ? [`The help of ${linkTo(parent.name)} applies too.`] : []),
+    ...command.commands.flatMap((child) => sectionsOf(child, command)),
+  ];
+}
 
 export async function commandPage() {
   const program = await readCommand([]);
@@ -98,7 +141,9 @@ export async function commandPage() {
     listOf(program).join('\n'),
     '## Options of every command',
     blockOf(program.help),
-    ...program.commands.flatMap((command) => sectionsOf(command, '##')),
+    '## Options of several commands',
+    ...optionSets.flatMap(({ title, options }) => [`### ${title}`, blockOf(`Options:${options.join('')}`)]),
+    ...program.commands.flatMap((command) => sectionsOf(command)),
   ];
   return `${paragraphs.join('\n\n')}\n`;
 }

@@ -174,11 +174,21 @@ const addedByGet = z.object(
   ),
 );
 
+/** Only names the fields whose rows the table of a stored task already has. */
+function leasedTaskFields() {
+  const described = new Set(responseTable(contracts.task).match(/^\| `.*/gm));
+  const rows = responseTable(contracts.leasedTask).split('\n');
+  const names = rows.filter((row) => described.has(row)).map((row) => row.split(' ')[1] ?? '');
+  const list = new Intl.ListFormat('en-GB').format(names);
+  const table = rows.filter((row) => !described.has(row)).join('\n');
+  return `${table}\n\nThe task also has these fields, [as described above](#a-task-as-the-api-returns-it): ${list}.`;
+}
+
 export const taskFieldTables = () => ({
   enqueue: requestTable(contracts.newTask),
   task: responseTable(contracts.task, (name) => name === 'lease'),
   detail: responseTable(addedByGet),
   attempt: responseTable(contracts.taskAttempt),
   dequeue: requestTable(contracts.dequeueRequest),
-  leased: responseTable(contracts.leasedTask),
+  leased: leasedTaskFields(),
 });
