@@ -151,7 +151,7 @@ export const accepted: Record<string, readonly Entry[]> = {
       },
     },
     {
-      build: 'tree',
+      build: '0.8.0',
       reason: 'A stream whose source fails is retried again, as on 0.6.0, even if the error says "closed".',
       outcomes: {
         'source-says-closed': 'DEAD java.lang.IllegalArgumentException, 2 attempts, work 4, warns',
@@ -267,7 +267,7 @@ export const accepted: Record<string, readonly Entry[]> = {
       },
     },
     {
-      build: 'tree',
+      build: '0.8.0',
       reason:
         'A `NamedTuple` no longer makes the validators of other fields apply, which turned 20 euros into 0.2.',
       outcomes: {
@@ -276,7 +276,7 @@ export const accepted: Record<string, readonly Entry[]> = {
       },
     },
     {
-      build: 'tree',
+      build: '0.8.0',
       reason: 'An `AfterValidator` beside a serializer can refuse a value again, as on 0.6.0.',
       outcomes: {
         'negative-refund': 'stores {"amount":-50}, DEAD INVALID_PAYLOAD, warns',
@@ -307,7 +307,7 @@ export const accepted: Record<string, readonly Entry[]> = {
       },
     },
     {
-      build: 'tree',
+      build: '0.8.0',
       reason: 'Task types take turns under a limit (L9).',
       outcomes: {
         'idle type, one slot': 'the mails run beside the backlog',
