@@ -7,9 +7,10 @@ import {
   type ThreadHold,
   type QueueConfiguration,
   type ResolveRequest,
+  type RootCause,
 } from '@spool/contracts';
 import { compareMembers } from '@spool/thread-engine';
-import { toQueue, toSummary } from './responses.js';
+import { lastErrorOf, toQueue, toSummary } from './responses.js';
 import {
   checkPrecondition,
   pageOf,
@@ -139,6 +140,11 @@ const toHold = (store: Store, hold: ThreadHold): ThreadHold =>
     ? hold
     : { ...hold, deadTaskGone: true };
 
+const causeOf = (store: Store, { deadTaskId = '' }: ThreadHold): RootCause | undefined => {
+  const task = store.find(deadTaskId);
+  return task?.state === 'DEAD' ? lastErrorOf(task) : undefined;
+};
+
 const toHoldResult = (store: Store, { threadId, queue, hold }: ThreadRecord): HoldResult => ({
   threadId,
   queue,
@@ -197,7 +203,7 @@ export const threadHandlers = (store: Store): RouteHandlers => {
       const holds = [...store.threads.values()].flatMap(({ threadId, queue, members, hold }) =>
         hold === null || threadId !== (query.threadId ?? threadId)
           ? []
-          : { threadId, queue, size: members.size, ...toHold(store, hold) },
+          : { threadId, queue, size: members.size, ...toHold(store, hold), rootCause: causeOf(store, hold) },
       );
       return { ...pageOf(holds, query, ['threadId']), total: holds.length };
     },
