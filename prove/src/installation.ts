@@ -77,7 +77,7 @@ const newApiKey = (): string =>
 
 const createDatabase = async (rootUrl: string): Promise<string> => {
   const name = `spool_prove_${randomBytes(6).toString('hex')}`;
-  const connection = await createConnection({ uri: rootUrl });
+  const connection = await createConnection({ uri: rootUrl, allowPublicKeyRetrieval: true });
   try {
     await connection.query(`CREATE DATABASE ${name} CHARACTER SET utf8mb4`);
   } finally {

@@ -194,7 +194,13 @@ class GaleraNode {
 
   /** Marks a live node as desynced, so that the proxy selects another writer, or ends that. */
   async setDesynced(isDesynced: boolean): Promise<void> {
-    await this.query(`SET GLOBAL wsrep_desync = ${isDesynced ? 'ON' : 'OFF'}`, desyncTimeoutMs);
+    try {
+      await this.query(`SET GLOBAL wsrep_desync = ${isDesynced ? 'ON' : 'OFF'}`, desyncTimeoutMs);
+    } catch (error) {
+      throw new Error(`${this.options.name} did not change wsrep_desync:\n${this.lastLines()}`, {
+        cause: error,
+      });
+    }
   }
 
   private async query(sql: string, timeout: number): Promise<unknown> {
