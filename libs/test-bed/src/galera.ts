@@ -80,7 +80,6 @@ const pollMs = 100;
 const queryTimeoutMs = 1_000;
 /** The node finishes running transactions first. */
 const desyncTimeoutMs = 30_000;
-const selectState = "SHOW STATUS LIKE 'wsrep_local_state_comment'";
 const addressOf = (port: number): string => `127.0.0.1:${port}`;
 
 /** The settings that docs/running/databases-and-scale.md requires, and small buffers. */
@@ -175,18 +174,18 @@ class GaleraNode {
   /** Waits until the node is synced. Throws with the end of its log if it ends or takes too long. */
   async untilSynced(): Promise<void> {
     const deadlineMs = performance.now() + startTimeoutMs;
-    while ((await this.state()) !== 'Synced') {
+    while ((await this.status('wsrep_local_state_comment')) !== 'Synced') {
       if (!this.isRunning || performance.now() > deadlineMs)
         throw new Error(`${this.options.name} did not join:\n${this.lastLines()}`);
       await pause(pollMs);
     }
   }
 
-  private async state(): Promise<string | null> {
+  /** The value of a status variable; null while the node does not respond. */
+  async status(name: string): Promise<string | null> {
     try {
-      return (
-        /"Value":"(\w+)"/.exec(JSON.stringify(await this.query(selectState, queryTimeoutMs)))?.[1] ?? null
-      );
+      const rows = await this.query(`SHOW STATUS LIKE '${name}'`, queryTimeoutMs);
+      return /"Value":"(\w+)"/.exec(JSON.stringify(rows))?.[1] ?? null;
     } catch {
       return null;
     }
@@ -387,6 +386,19 @@ export class GaleraCluster {
     } finally {
       connection.destroy();
     }
+  }
+
+  /**
+   * Waits until all nodes have the same view of the cluster, and are synced. A node that was frozen calls itself synced
+   * until it notices its eviction, so its state alone says nothing.
+   */
+  async untilWhole(): Promise<void> {
+    for (const deadlineMs = performance.now() + startTimeoutMs; ; await pause(pollMs)) {
+      const views = await Promise.all(this.nodes.map((node) => node.status('wsrep_cluster_conf_id')));
+      if (views.every((view) => view !== null && view === views[0])) break;
+      if (performance.now() > deadlineMs) throw new Error(`The nodes have different views: ${views.join()}.`);
+    }
+    for (const node of this.nodes) await node.untilSynced();
   }
 
   /** Waits until the proxy selects another node than this one. */

@@ -304,7 +304,6 @@ interface ClusterContext extends FaultTarget {
 
 /** The cluster evicts a node after 5 s; the proxy has selected another writer after this time. */
 const evictionMs = 10_000;
-const rejoiningMs = 5_000;
 const moves = 8;
 const betweenMovesMs = 700;
 
@@ -350,9 +349,7 @@ export const clusterFaults: readonly Fault<ClusterContext>[] = [
     inject: async ({ cluster }) => {
       const writer = await cluster.writer();
       await stall((name) => writer.signal(name), 12_000);
-      // The node detects its eviction after some time.
-      await pause(rejoiningMs);
-      await writer.untilSynced();
+      await cluster.untilWhole();
     },
   },
   {
