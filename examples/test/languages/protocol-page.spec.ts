@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { exchangeRequest, keepaliveBatch, type TaskDetail } from '@spool/contracts';
+import { exchangeRequest, keepaliveBatch, type TaskDetail, workerPauseRequest } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
 import { codeBlocksOf } from '@spool/test-bed/support/manual.js';
@@ -72,8 +72,9 @@ const startOn = async (
 
 describe('The page of the worker protocol', () => {
   it('shows valid requests', () => {
-    const [exchange, , keepalives] = blocksIn('json').map((code): unknown => JSON.parse(code));
+    const [exchange, , pause, keepalives] = blocksIn('json').map((code): unknown => JSON.parse(code));
     expect(exchangeRequest.safeParse(exchange).error).toBeUndefined();
+    expect(workerPauseRequest.safeParse(pause).error).toBeUndefined();
     expect(keepaliveBatch.safeParse(keepalives).error).toBeUndefined();
   });
 });
