@@ -1,5 +1,5 @@
 // @nightly It visits every page in a browser.
-import { describe, it } from '@jest/globals';
+import { beforeEach, describe, it } from '@jest/globals';
 import { noteBusyHour } from '@spool/test-bed/support/filled-tables.js';
 import { fillForPicture } from '@spool/test-bed/support/picture.js';
 import { rowsOf, setUpConsole } from './support/console.js';
@@ -22,6 +22,18 @@ const stage = setUpConsole(async ({ client, spool }) => {
   });
   await client.schedules.trigger('nightly-report');
   await noteBusyHour(spool.database);
+});
+
+// The queues recover 40 seconds after the set-up, and the end of their problems rightly moves an open page.
+// So each test keeps the problems that it has read first.
+beforeEach(async () => {
+  const firstBodies = new Map<string, string>();
+  await stage.tab.page.route(/\/v1\/problems/, async (route) => {
+    const response = await route.fetch();
+    const body = firstBodies.get(response.url()) ?? (await response.text());
+    if (response.ok()) firstBodies.set(response.url(), body);
+    await route.fulfill({ status: response.status(), contentType: 'application/json', body });
+  });
 });
 
 /** Each page: its name, its address, and a text that it shows, on a phone too, when it is complete. */

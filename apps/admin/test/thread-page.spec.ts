@@ -28,6 +28,8 @@ let story: BusyThread;
 
 const stage = setUpConsole(async ({ client }) => {
   story = await makeBusyThread(client, { queue: 'accounts', threadId: 'account-7' });
+  // Without a backoff, the sentence about a failure would depend on how quickly the page gets its response.
+  await client.queues.patch('accounts', { backoff: { type: 'fixed', initialMs: 60_000 } });
 });
 
 const part = (page: Page, name: string) => page.getByRole('region', { name });
