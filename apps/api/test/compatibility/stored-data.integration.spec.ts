@@ -6,7 +6,7 @@ import { type Call, callerOf } from '@spool/test-bed/caller.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { signIn } from '@spool/test-bed/support/callers.js';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
-import { setUpFolder } from '@spool/test-bed/support/eventually.js';
+import { setUpFolder, until } from '@spool/test-bed/support/eventually.js';
 import { forAllTests } from '@spool/test-bed/support/spool.js';
 import { readConfig } from '../../src/config/config.js';
 import { createApplication, type SpoolApplication } from '../../src/create-application.js';
@@ -43,6 +43,8 @@ const linesOf = (tables: Tables, recorded: Tables): string[] =>
       (row) => `${table} ${JSON.stringify(Object.keys(first).map((name) => ({ [name]: row[name] })))}`,
     ),
   );
+
+const isPartial = (body): boolean => body?.stuck?.isAtLeast === true;
 
 // The tests of a release share one installation, and each continues where the one before it ended.
 describe.each(readReleases())('the data of the release $name', ({ name, dump, stored }) => {
@@ -138,7 +140,13 @@ describe.each(readReleases())('the data of the release $name', ({ name, dump, st
     await runJobs();
     const found: string[] = [];
     for (const [path, body] of Object.entries(stored.reads)) {
-      const now = withoutNewProblems(path, body, await read(path));
+      let response: unknown;
+      // On a busy machine, the list of threads does not wait for the check for problems, and says that it is partial.
+      await until(`a whole response to ${path}`, async () => {
+        response = await read(path);
+        return !isPartial(response) || isPartial(body);
+      });
+      const now = withoutNewProblems(path, body, response);
       found.push(...differences(withoutOrderOfExport(path, body), withoutOrderOfExport(path, now), path));
     }
     expect(unexpected(name, 'reads', found)).toEqual([]);

@@ -153,7 +153,7 @@ describe('L9: a worker that waits at another replica', () => {
 
   it('is still polled for, and gets its note later, while another transaction locks the limit', async () => {
     const { queue } = await fill(oneSlot);
-    await wait(queue, ['mail']);
+    const waiting = await wait(queue, ['mail']);
     const other = await holdOpen(spool, `SELECT 1 FROM rate_buckets WHERE ${ofQueue} FOR UPDATE`, [queue]);
     try {
       await here.enqueue(queue, mail);
@@ -162,6 +162,9 @@ describe('L9: a worker that waits at another replica', () => {
       await other.end();
     }
     await untilNotes(spool, queue);
+    // The replica removes the note in the background, and the next test counts the writes of all queues.
+    await waiting.leave();
+    await untilNotes(spool, queue, 0);
   });
 });
 
