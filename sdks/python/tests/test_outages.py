@@ -1,13 +1,16 @@
 """What a worker logs while Spool is away."""
 
+import asyncio
 import json
 import logging
 import threading
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 
 from spool import Client, SpoolError, Worker
 from spool._runtime import outage_log
+from spool._runtime.keepalives import Keepalives
 
 AWAY = SpoolError("unreachable", "Cannot reach\nSpool.")
 NO_TASKS = (200, {}, b'{"tasks":[],"releasedIds":[]}')
@@ -64,6 +67,29 @@ def test_giving_up_is_no_recovery(outages):
     assert len(outages.lines) == 1
     outages.succeeded("get tasks")
     assert "works again" in outages.lines[1]
+
+
+@pytest.mark.parametrize("is_held", [True, False])
+def test_a_failed_keepalive_prolongs_an_outage_only_while_its_lease_is_held(outages, is_held):
+    leases = {
+        Mock(
+            lost=False,
+            attempt=None,
+            keepalive_at=0,
+            timeout=2,
+            is_ending=lambda _: False,
+            item=dict,
+        )
+    }
+    calls = []
+    transport = Mock(send=AsyncMock(side_effect=AWAY))
+    Keepalives(transport, Mock(spawn=calls.append), outages).tick(leases)
+    outages.failed("get tasks", AWAY)
+    if not is_held:
+        leases.clear()
+    asyncio.run(*calls)
+    outages.succeeded("get tasks")
+    assert ("works again" in outages.lines[-1]) is not is_held
 
 
 def test_a_busy_worker_logs_an_outage_once(server, until, caplog):

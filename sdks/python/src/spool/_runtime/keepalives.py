@@ -43,14 +43,16 @@ class Keepalives:
                 # If this call hangs, two more tries fit in before the handler must stop.
                 lease.keepalive_at = now + lease.timeout / 5
             for start in range(0, len(due), BATCH_ITEMS):
-                self._jobs.spawn(self._extend(due[start : start + BATCH_ITEMS]))
+                self._jobs.spawn(self._extend(due[start : start + BATCH_ITEMS], leases))
 
-    async def _extend(self, batch: list[Lease]) -> None:
+    async def _extend(self, batch: list[Lease], held: Collection[Lease]) -> None:
         try:
             await self._post(batch)
             self._outages.succeeded("renew its leases")
         except SpoolError as failure:
-            self._outages.failed("renew its leases", failure)
+            # A call can outlast its leases, and no later keepalive would then end the outage.
+            if any(lease in held for lease in batch):
+                self._outages.failed("renew its leases", failure)
             for lease in batch:
                 lease.keepalive_at = min(
                     lease.keepalive_at, monotonic() + min(1, lease.timeout / 15)
