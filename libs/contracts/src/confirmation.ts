@@ -1,6 +1,7 @@
 /** How the console and the command line confirm an operation, so that it does no more than its preview said. */
 import { limits } from './limits.js';
-import { actionTraits, type OperationAction, type OperationPreview, unitOf } from './operation.js';
+import type { OperationPreview } from './operation-preview.js';
+import { actionTraits, type OperationAction, unitOf } from './operation.js';
 import { problem } from './problem.js';
 import { parseFilter } from './search.js';
 

@@ -16,6 +16,8 @@ export * from './lease.js';
 export * from './limits.js';
 export * from './monitoring.js';
 export * from './new-task.js';
+export * from './operation-preview.js';
+export * from './operation-routes.js';
 export * from './operation.js';
 export * from './operator.js';
 export * from './other-dead-text.js';

@@ -1,13 +1,12 @@
 import { z } from 'zod';
-import { deadTaskFilter, errorGroupId } from './dead-task.js';
-import { describedEnum, paragraphs } from './descriptions.js';
+import { deadTaskFilter } from './dead-task.js';
+import { describedEnum } from './descriptions.js';
 import { limits } from './limits.js';
 import { overrideTerms } from './override.js';
-import { pageOf, paging } from './paging.js';
+import { paging } from './paging.js';
 import { pendingOperations } from './pending-operation.js';
-import { pauseRequest, queueParams } from './queue.js';
 import { currentCounts, retryingTask } from './restart-result.js';
-import { listQuery, noMembers, route, type AuditAction } from './route.js';
+import { type AuditAction } from './route.js';
 import {
   decimalId,
   joinId,
@@ -20,7 +19,7 @@ import {
 } from './scalars.js';
 import { sideEffects } from './side-effects.js';
 import { liveTaskFilter } from './task-query.js';
-import { deathHold, taskPhase } from './task.js';
+import { taskPhase } from './task.js';
 import { timestampIn, timestampOut } from './time.js';
 import { rootCause } from './traces/root-cause.js';
 
@@ -246,9 +245,6 @@ export const operationRequest = z
     refuseOtherFilters({ action, filter }, subject, context);
   });
 export type OperationRequest = z.output<typeof operationRequest>;
-
-/** The page of a preview's threads; only with `dryRun`. */
-export type PreviewPaging = z.output<typeof listQuery>;
 
 const count = z.int().min(0);
 
@@ -529,216 +525,3 @@ export const operationTask = z.object({
   newGroup: z.string().nullable(),
 });
 export type OperationTask = z.infer<typeof operationTask>;
-
-/** A dead task in a preview, in the order of the restart. */
-export const previewedTask = z.object({
-  id: taskId,
-  queue: queueName,
-  type: z.string().optional(),
-  scheduledAt: timestampOut,
-  diedAt: timestampOut,
-});
-
-/**
- * A thread that an operation would change. `tasks`: its first ten dead tasks in restart order; `ahead` and `behind`:
- * the members that would run before and after them, at most 1,000; `ranPast`: the later tasks that completed after
- * the death of one of `tasks`. A restart has the place of the task that it restarts (R29).
- */
-export const previewedThread = z.object({
-  threadId: z.string(),
-  /** The queue that the thread belongs to; null for the installation. */
-  queue: queueName.nullable(),
-  count,
-  tasks: z.array(previewedTask),
-  inProgress: taskId.nullable(),
-  ahead: count,
-  behind: count,
-  ranPast: count,
-  laterAhead: count
-    .optional()
-    .describe(
-      'How many later tasks are waiting or running, and would run before a restarted task. Absent if there are none.',
-    ),
-});
-export type PreviewedThread = z.infer<typeof previewedThread>;
-
-/** Why a subject would be left out: another operation has the dead task, or a release would skip a death. */
-export const ineligibility = z.object({
-  code: describedEnum('Why the operation would leave these tasks or threads out.', {
-    in_another_operation: 'Another operation has selected the task and has not processed it yet.',
-    held_by_death:
-      'A dead task holds the thread, and the action `release` does not end such holds. Use `retry`, `skip` or `drop`.',
-  }),
-  count,
-});
-
-/**
- * The effect that an operation would have. `takenAt` is the database's time: as `filter.to` it keeps later subjects out
- * of the real run. `queues`: the eligible tasks by queue; those of a paused one would wait.
- */
-export const operationPreview = z.object({
-  action: operationAction,
-  takenAt: timestampOut,
-  total: count,
-  eligible: count.describe('How many tasks or threads the operation would change, including `mayReturn`.'),
-  mayReturn: count
-    .optional()
-    .describe(
-      'How many of the eligible tasks do not match at this moment, because they are running or between two attempts. The operation changes only those that match when you create it.',
-    ),
-  notEligible: z.array(ineligibility),
-  pendingIn: pendingOperations.describe('Up to ten of the operations behind `in_another_operation`.'),
-  messages: z
-    .array(z.string())
-    .optional()
-    .describe('A few different messages of the root causes of the matching dead tasks.'),
-  queues: z.array(z.object({ queue: queueName, count, paused: z.boolean() })),
-  groups: z
-    .array(previewedGroup)
-    .optional()
-    .describe(
-      `The ${limits.filterValues} largest error groups of the eligible dead tasks. Only the first page has this field.`,
-    ),
-  withoutThread: count,
-  threadCount: count.describe(
-    'The number of threads that the eligible tasks belong to, over all pages of `threads`.',
-  ),
-  lookedBackTo: timestampOut
-    .nullable()
-    .describe(
-      'How far back in time Spool searched to count `ranPast`. Null if it searched all completed tasks.',
-    ),
-  threads: pageOf(previewedThread).describe(
-    'The affected threads. Spool lists them only for actions on dead tasks.',
-  ),
-  sample: z
-    .array(operationTask.pick({ id: true, queue: true, threadId: true }))
-    .optional()
-    .describe('Up to ten of the selected tasks or threads, for actions that are not on dead tasks.'),
-  heldThreads: z
-    .object({ count, waiting: count, sample: z.array(deathHold) })
-    .optional()
-    .describe(
-      'For `delete`: the threads that are on hold because of the selected dead tasks. These threads stay on hold. `sample` has up to ten of the largest.',
-    ),
-  earlierDead: z
-    .object({
-      threadCount: count,
-      sample: z.array(
-        previewedTask.pick({ id: true, queue: true, type: true }).extend({ threadId: z.string() }),
-      ),
-    })
-    .optional()
-    .describe(
-      'Warns of threads in which a selected task would run again while an earlier task stays dead. `sample` has the earlier task for up to ten threads. Only the first page for `restart` and `retry-now` has this field.',
-    ),
-  sideEffects: sideEffects
-    .optional()
-    .describe(
-      'What the operation would do to expiries, joins and holds. Only the first page has this field.',
-    ),
-});
-export type OperationPreview = z.infer<typeof operationPreview>;
-
-/** The path parameters of an operation's routes. */
-export const operationParams = z.object({ id: operationId });
-
-const inEffectAtOnce = 'The command is in effect on every replica by the time you get the response.';
-
-/** The routes of bulk operations. */
-export const operationRoutes = {
-  createOperation: route('POST', '/v1/operations', {
-    permission: ['operate'],
-    action: 'operation.create',
-    summary: 'Start a bulk operation on the tasks or threads that match a filter, or preview it',
-    query: listQuery,
-    body: operationRequest,
-    takesIdempotencyKey: true,
-    responses: { 200: operationPreview, 202: operation },
-  }),
-  purgeQueue: route('POST', '/v1/queues/:queue/purge', {
-    permission: ['operate'],
-    action: 'queue.purge',
-    summary: 'Start a bulk operation that deletes the tasks that are ENQUEUED in a queue now',
-    params: queueParams,
-    query: noMembers,
-    body: pauseRequest,
-    takesIdempotencyKey: true,
-    location: '/v1/operations/:id',
-    responses: { 202: operation },
-  }),
-  listOperations: route('GET', '/v1/operations', {
-    permission: ['read'],
-    summary: 'List bulk operations, newest first',
-    query: operationQuery,
-    responses: { 200: pageOf(operation) },
-  }),
-  getOperation: route('GET', '/v1/operations/:id', {
-    permission: ['read'],
-    summary: 'Get a bulk operation with its progress and failures',
-    params: operationParams,
-    query: noMembers,
-    responses: { 200: operationDetail },
-  }),
-  listOperationTasks: route('GET', '/v1/operations/:id/tasks', {
-    permission: ['read'],
-    summary: 'List the tasks of a bulk operation with their outcomes',
-    description: paragraphs(
-      'A restarted task has the outcome `restarted` until the task ends. The outcome then becomes `passed`, `failed_again` or `removed`.',
-    ),
-    params: operationParams,
-    query: operationTaskQuery,
-    responses: { 200: pageOf(operationTask) },
-  }),
-  pauseOperation: route('POST', '/v1/operations/:id/pause', {
-    permission: ['operate'],
-    action: 'operation.pause',
-    summary: 'Pause a bulk operation',
-    description: paragraphs(inEffectAtOnce),
-    params: operationParams,
-    query: noMembers,
-    body: noMembers.default({}),
-    responses: { 200: operation },
-  }),
-  resumeOperation: route('POST', '/v1/operations/:id/resume', {
-    permission: ['operate'],
-    action: 'operation.resume',
-    summary: 'Resume a bulk operation, even if its trial tasks (the canary) have not passed',
-    description: paragraphs(inEffectAtOnce),
-    params: operationParams,
-    query: noMembers,
-    body: noMembers.default({}),
-    responses: { 200: operation },
-  }),
-  resumeOperationGroup: route('POST', '/v1/operations/:id/groups/:group/resume', {
-    permission: ['operate'],
-    action: 'operation.resume',
-    summary: 'Try more tasks of a stopped error group, or restart the rest of it anyway',
-    params: operationParams.extend({ group: errorGroupId }),
-    query: noMembers,
-    body: operationGroupRequest,
-    responses: { 200: operation },
-  }),
-  cancelOperation: route('POST', '/v1/operations/:id/cancel', {
-    permission: ['operate'],
-    action: 'operation.cancel',
-    summary: 'Stop a bulk operation, and keep the changes that it has made',
-    description: paragraphs(inEffectAtOnce),
-    params: operationParams,
-    query: noMembers,
-    body: noMembers.default({}),
-    responses: { 200: operation },
-  }),
-  undoOperation: route('POST', '/v1/operations/:id/undo', {
-    permission: ['operate'],
-    action: 'operation.undo',
-    summary: 'Stop a bulk operation, and revert its changes as far as possible',
-    description: paragraphs(
-      'If the operation changed a task’s time or priority and somebody has changed that value again since, the undo keeps the newer value.',
-    ),
-    params: operationParams,
-    query: noMembers,
-    body: noMembers.default({}),
-    responses: { 200: operation },
-  }),
-};

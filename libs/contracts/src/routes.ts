@@ -7,7 +7,7 @@ import { forecastRoutes } from './forecast.js';
 import { joinRoutes } from './join.js';
 import { leaseRoutes } from './lease.js';
 import { healthProblemRoutes, monitoringRoutes } from './monitoring.js';
-import { operationRoutes } from './operation.js';
+import { operationRoutes } from './operation-routes.js';
 import { operatorRoutes } from './operator.js';
 import { overrideRoutes } from './override.js';
 import { pushRoutes } from './push.js';

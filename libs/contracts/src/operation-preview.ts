@@ -1,0 +1,126 @@
+import { z } from 'zod';
+import { describedEnum } from './descriptions.js';
+import { limits } from './limits.js';
+import { operationAction, operationTask, previewedGroup } from './operation.js';
+import { pageOf } from './paging.js';
+import { pendingOperations } from './pending-operation.js';
+import { listQuery } from './route.js';
+import { queueName, taskId } from './scalars.js';
+import { sideEffects } from './side-effects.js';
+import { deathHold } from './task.js';
+import { timestampOut } from './time.js';
+
+/** The page of a preview's threads; only with `dryRun`. */
+export type PreviewPaging = z.output<typeof listQuery>;
+
+const count = z.int().min(0);
+
+/** A dead task in a preview, in the order of the restart. */
+export const previewedTask = z.object({
+  id: taskId,
+  queue: queueName,
+  type: z.string().optional(),
+  scheduledAt: timestampOut,
+  diedAt: timestampOut,
+});
+
+/**
+ * A thread that an operation would change. `tasks`: its first ten dead tasks in restart order; `ahead` and `behind`:
+ * the members that would run before and after them, at most 1,000; `ranPast`: the later tasks that completed after
+ * the death of one of `tasks`. A restart has the place of the task that it restarts (R29).
+ */
+export const previewedThread = z.object({
+  threadId: z.string(),
+  /** The queue that the thread belongs to; null for the installation. */
+  queue: queueName.nullable(),
+  count,
+  tasks: z.array(previewedTask),
+  inProgress: taskId.nullable(),
+  ahead: count,
+  behind: count,
+  ranPast: count,
+  laterAhead: count
+    .optional()
+    .describe(
+      'How many later tasks are waiting or running, and would run before a restarted task. Absent if there are none.',
+    ),
+});
+export type PreviewedThread = z.infer<typeof previewedThread>;
+
+/** Why a subject would be left out: another operation has the dead task, or a release would skip a death. */
+export const ineligibility = z.object({
+  code: describedEnum('Why the operation would leave these tasks or threads out.', {
+    in_another_operation: 'Another operation has selected the task and has not processed it yet.',
+    held_by_death:
+      'A dead task holds the thread, and the action `release` does not end such holds. Use `retry`, `skip` or `drop`.',
+  }),
+  count,
+});
+
+/**
+ * The effect that an operation would have. `takenAt` is the database's time: as `filter.to` it keeps later subjects out
+ * of the real run. `queues`: the eligible tasks by queue; those of a paused one would wait.
+ */
+export const operationPreview = z.object({
+  action: operationAction,
+  takenAt: timestampOut,
+  total: count,
+  eligible: count.describe('How many tasks or threads the operation would change, including `mayReturn`.'),
+  mayReturn: count
+    .optional()
+    .describe(
+      'How many of the eligible tasks do not match at this moment, because they are running or between two attempts. The operation changes only those that match when you create it.',
+    ),
+  notEligible: z.array(ineligibility),
+  pendingIn: pendingOperations.describe('Up to ten of the operations behind `in_another_operation`.'),
+  messages: z
+    .array(z.string())
+    .optional()
+    .describe('A few different messages of the root causes of the matching dead tasks.'),
+  queues: z.array(z.object({ queue: queueName, count, paused: z.boolean() })),
+  groups: z
+    .array(previewedGroup)
+    .optional()
+    .describe(
+      `The ${limits.filterValues} largest error groups of the eligible dead tasks. Only the first page has this field.`,
+    ),
+  withoutThread: count,
+  threadCount: count.describe(
+    'The number of threads that the eligible tasks belong to, over all pages of `threads`.',
+  ),
+  lookedBackTo: timestampOut
+    .nullable()
+    .describe(
+      'How far back in time Spool searched to count `ranPast`. Null if it searched all completed tasks.',
+    ),
+  threads: pageOf(previewedThread).describe(
+    'The affected threads. Spool lists them only for actions on dead tasks.',
+  ),
+  sample: z
+    .array(operationTask.pick({ id: true, queue: true, threadId: true }))
+    .optional()
+    .describe('Up to ten of the selected tasks or threads, for actions that are not on dead tasks.'),
+  heldThreads: z
+    .object({ count, waiting: count, sample: z.array(deathHold) })
+    .optional()
+    .describe(
+      'For `delete`: the threads that are on hold because of the selected dead tasks. These threads stay on hold. `sample` has up to ten of the largest.',
+    ),
+  earlierDead: z
+    .object({
+      threadCount: count,
+      sample: z.array(
+        previewedTask.pick({ id: true, queue: true, type: true }).extend({ threadId: z.string() }),
+      ),
+    })
+    .optional()
+    .describe(
+      'Warns of threads in which a selected task would run again while an earlier task stays dead. `sample` has the earlier task for up to ten threads. Only the first page for `restart` and `retry-now` has this field.',
+    ),
+  sideEffects: sideEffects
+    .optional()
+    .describe(
+      'What the operation would do to expiries, joins and holds. Only the first page has this field.',
+    ),
+});
+export type OperationPreview = z.infer<typeof operationPreview>;
