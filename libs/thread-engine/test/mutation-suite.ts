@@ -1,6 +1,10 @@
 // In a single file, all tests share one start of Jest's sandbox, and the first failure ends a mutant's run.
 import { readdirSync } from 'node:fs';
 import { expect, it } from '@jest/globals';
+import { configureGlobal } from 'fast-check';
+
+// Every mutant must meet the same input, or a failure would say nothing about the mutant.
+configureGlobal({ seed: 1 });
 
 /** These take minutes. `mutation-check.ts` has their short forms. */
 const slowSpecs = ['agreement.spec.ts', 'random-agreement.spec.ts', 'wrong-engines.spec.ts'];

@@ -88,9 +88,17 @@ class Simulation {
     }
     for (const worker of workers.filter(isAlive)) {
       const isClaimDue = (this.claimsAtMs.get(worker) ?? 0) <= nowMs;
-      if (isClaimDue && this.freeSlotsOf(worker) > 0) this.claim(worker, this.freeSlotsOf(worker));
+      if (isClaimDue && this.freeSlotsOf(worker) > 0) this.claimInLongPoll(worker);
       if (nowMs % pollEveryMs === phasesMs[worker.replica]) this.poll(worker);
     }
+  }
+
+  /** If the claim gets nothing, the replica looks at once whether the worker needs a note. */
+  private claimInLongPoll(worker: SimulatedWorker): void {
+    if (this.claim(worker, this.freeSlotsOf(worker)) > 0 || worker.replica === this.scenario.olderReplica)
+      return;
+    const room = this.room();
+    if (!room.turns.hasNote(digestOf(worker))) this.look(room, worker, true);
   }
 
   private enqueue({ type, count, priority = 5, limitKey = null }: Arrival): void {

@@ -75,6 +75,17 @@ describe('L9, in a simulation of three replicas', () => {
     }),
   );
 
+  it.each([
+    { limits: { rate: { ...rate, burst: 5 } }, phasesMs: [0, 0, 0], places: [0, 0, 0, 0], atMs: 100 },
+    { limits: { perKey: { rate: { ...rate, burst: 5 } } }, phasesMs: [5, 0, 45], places: [1, 2], atMs: 140 },
+    { limits: { perKey: { maxInProgress: 3 } }, phasesMs: [0, 15, 15], places: [2, 0, 1, 0], atMs: 205 },
+  ])('serves a type whose polls keep step with the tokens or tasks: %j', ({ atMs, ...drawn }) => {
+    const types = ['a', 'b', 'c', 'd'].slice(0, drawn.places.length);
+    const later = types.slice(1).map((type) => backlog(type, { atMs }));
+    const runs = simulate(scenarioOf({ taskMs: 25, ...drawn }, types, later));
+    for (const type of types) expect(longestWaitMs(runs, type, atMs, 4_000)).toBeLessThanOrEqual(1_100);
+  });
+
   it('keeps four fifths of the rate of one type for two busy types', () =>
     forAll((drawn) => {
       const runs = simulate(scenarioOf(drawn, ['a', 'b'], [backlog('b')]));
