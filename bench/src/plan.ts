@@ -151,6 +151,7 @@ export const plan: readonly PlannedWorkload[] = [
   { workload: 'urgent-tasks', ...ofLimits },
   { workload: 'other-types', ...ofLimits },
   { workload: 'taking-turns', ...ofLimits },
+  { workload: 'longest-waits', ...ofLimits },
   { workload: 'locked-limits', ...ofLimits },
   { workload: 'changed-limits', ...ofLimits },
   { workload: 'waiting-keys', ...ofLimits },

@@ -18,6 +18,7 @@ import { largeKeyTables } from './growth/large-key-tables.js';
 import { isolation } from './isolation.js';
 import { libraries } from './libraries.js';
 import { changedLimits, lockedLimits } from './limits/limit-rows.js';
+import { longestWaits } from './limits/longest-waits.js';
 import { pausedCustomer } from './limits/paused-customer.js';
 import { slowRate, waitingKeys } from './limits/rates.js';
 import { otherTypes, takingTurns, urgentTasks } from './limits/task-types.js';
@@ -76,6 +77,7 @@ export const workloads = {
   'urgent-tasks': onSpool(urgentTasks),
   'other-types': onSpool(otherTypes),
   'taking-turns': onSpool(takingTurns),
+  'longest-waits': onSpool(longestWaits),
   'locked-limits': onSpool(lockedLimits),
   'changed-limits': onSpool(changedLimits),
   'waiting-keys': onSpool(waitingKeys),

@@ -3,7 +3,8 @@
  * `threads`, each ten of them are a thread. The tasks of 100 other keys are behind them, and take 10 ms each.
  *
  * The rate of the other keys is measured right after the pause, and again when the paused tasks are parked. A queue without
- * the paused key gives the usual rate, before and after. The round is wrong if a task of the key starts during the pause,
+ * the paused key gives the usual rate, before and after. The stall lasts from the pause until the other keys have started
+ * a tenth of their tasks. The round is wrong if a task of the key starts during the pause,
  * or if a thread is out of order in the first seconds after the resume.
  */
 import { ratioReading, type Reading, sized, tasksText } from '../../readings.js';
@@ -31,9 +32,10 @@ const measure = async (
 ): Promise<WorkloadRun> => {
   const usualQueue = await MeasuredQueue.create(side, `${shape}-usual`, {});
   const queue = await MeasuredQueue.create(side, shape, {});
+  const most = (workers.length * concurrency * turnMs) / handlerMs;
+  const topUp = (one: MeasuredQueue) => one.topUp(most, (index) => ({ limitKey: `other-${index % 100}` }));
   const turn = async (one: MeasuredQueue, metric: string): Promise<Reading> => {
-    const most = (workers.length * concurrency * turnMs) / handlerMs;
-    await one.topUp(most, (index) => ({ limitKey: `other-${index % 100}` }));
+    await topUp(one);
     return { metric, unit: 'tasks/s', value: await one.rateWith(workers, turnMs) };
   };
   const ofCustomer = (index: number) => ({
@@ -46,9 +48,15 @@ const measure = async (
   await queue.enqueue(count, ofCustomer);
   await turn(usualQueue, 'warm-up');
   const before = await turn(usualQueue, 'as usual');
+  await topUp(queue);
   await command(side, queue.name, 'pause');
+  const pausedAtMs = performance.now();
   await queue.enqueue(100, ofCustomer, 0);
   const first = await turn(queue, 'right after the pause');
+  const tenth = Math.ceil(most / 10);
+  await queue.withWorkers(workers, () => queue.untilStarted(tenth));
+  const waitsMs = Array.from(queue.starts.values(), ({ atMs }) => atMs - pausedAtMs);
+  const stall: Reading = { metric: 'stall', unit: 'ms', value: Math.max(...waitsMs.slice(0, tenth)) };
   await queue.withWorkers([{ replica: 0, concurrency: 250 }], () => queue.untilBacklogStarted());
   await queue.park();
   const later = await turn(queue, 'later');
@@ -63,7 +71,7 @@ const measure = async (
   const ratios = [first, later].map((one) => ratioReading(`${one.metric} ÷ usual`, one, usual));
   const duringPause: Reading = { metric: 'handed out during the pause', unit: 'tasks', value: handedOut };
   return {
-    readings: sized(tasksText(count), [usual, first, later, ...ratios, duringPause, resumed]),
+    readings: sized(tasksText(count), [usual, first, stall, later, ...ratios, duringPause, resumed]),
     violations: [
       ...usualQueue.violations,
       ...queue.violations,
