@@ -18,6 +18,22 @@ const roomOf = (limits, stored = {}, running = {}) =>
 const entry = (types, more = {}) => ({ types, limitKey: '', priority: 5, untilMs: nowMs + 30_000, ...more });
 const task = (priority = 5, limitKey = null) => ({ id: '1', limitKey, rank: rankOf(priority, 0) });
 
+describe('L9: stored turns', () => {
+  it('are empty in a new queue', () => {
+    expect(new Room(oneSlot).turns.stored).toEqual({ takers: [], notes: [], turns: [] });
+  });
+
+  it('are dropped if they were written before the clock stepped back', () => {
+    const writtenAt = (atMs) => ({
+      takers: [{ types: mail, atMs }],
+      notes: [entry(mail, { untilMs: atMs + noteMs })],
+      turns: [entry(mail, { untilMs: atMs + 400 })],
+    });
+    expect(roomOf(oneSlot, writtenAt(nowMs)).turns.stored).toEqual(writtenAt(nowMs));
+    expect(roomOf(oneSlot, writtenAt(nowMs + 1)).turns.stored).toEqual({ takers: [], notes: [], turns: [] });
+  });
+});
+
 describe('L9: a claim that would take the last slot', () => {
   const inTurn = (more = {}) => [entry(report, { untilMs: nowMs + 1, ...more })];
 
@@ -26,6 +42,7 @@ describe('L9: a claim that would take the last slot', () => {
     ['keeps the slot in its turn', [entry(mail)], inTurn(), false],
     ['yields after its turn', [entry(mail)], inTurn({ untilMs: nowMs }), true],
     ['yields in a turn for another priority', [entry(mail)], inTurn({ priority: 0 }), true],
+    ['yields in a turn for another limit', [entry(mail)], inTurn({ limitKey: 'a' }), true],
     ['yields in the turn of another type', [entry(mail)], inTurn({ types: invoice }), true],
     ['yields in its turn to a more urgent note', [entry(mail, { priority: 4 })], inTurn(), true],
     ['does not yield to a less urgent note', [entry(mail, { priority: 6 })], [], false],
@@ -42,6 +59,28 @@ describe('L9: a claim that would take the last slot', () => {
     const room = roomOf(oneSlot, { notes, turns });
     expect([room.turns.yieldTo(report, [task()]), room.ofQueue]).toEqual([yields, yields ? 0 : 1]);
     expect([room.turns.hasOffered, room.retryInMs]).toEqual([yields, yields ? 1_000 : undefined]);
+  });
+
+  it('neither writes nor wakes anybody when it yields again, and keeps its own note whole', () => {
+    const notes = [entry(mail, { untilMs: nowMs + 1_000 }), entry(report)];
+    const { turns } = roomOf(oneSlot, { notes });
+    expect([turns.yieldTo(report, [task()]), turns.hasOffered, turns.hasChanged]).toEqual([
+      true,
+      false,
+      false,
+    ]);
+  });
+
+  it('waits for no note once the line is empty', () => {
+    const room = roomOf(oneSlot, { notes: [entry(mail)] });
+    room.turns.yieldTo(report, [task()]);
+    room.turns.withdraw(mail);
+    expect(room.retryInMs).toBeUndefined();
+  });
+
+  it("yields the queue's slot to the note of any key", () => {
+    const { turns } = roomOf({ ...oneSlot, perKey: oneSlot }, { notes: [entry(mail, { limitKey: 'a' })] });
+    expect(turns.yieldTo(report, [task(5, 'b')])).toBe(true);
   });
 
   it('keeps one slot for all notes, and none while another slot is free', () => {
@@ -88,6 +127,46 @@ describe('L9: callers that get a task', () => {
     expect(after([ending(mail), ending(report)])).toBe(false);
     expect(after([ending(report), ending(mail)])).toBe(true);
     expect(after([ending(mail, { priority: 0 }), ending(report)])).toBe(true);
+  });
+
+  it("leave another key's line alone, and get no turn at a key for which they have no note", () => {
+    const notes = [entry(mail, { limitKey: 'a' }), entry(report, { limitKey: 'b' })];
+    const stored = { notes, takers: [{ types: mail, atMs: nowMs }] };
+    const [noted, unnoted] = ['a', 'c'].map((limitKey) => {
+      const { turns } = roomOf({ perKey: oneSlot }, stored);
+      turns.noteTaken(mail, [task(5, limitKey)]);
+      return turns;
+    });
+    expect(noted.stored.turns).toEqual([entry(mail, { limitKey: 'a', untilMs: nowMs + 400 })]);
+    expect(unnoted.hasChanged).toBe(false);
+  });
+
+  it('restore neither their own notes, nor a line that others lead', () => {
+    const ending = (types, limitKey) => entry(types, { limitKey, untilMs: nowMs + 500 });
+    const after = (notes) => {
+      const { turns } = roomOf({ ...oneSlot, perKey: oneSlot }, { notes });
+      turns.noteTaken(mail, [task(5, 'a')]);
+      return turns.notes;
+    };
+    const others = [ending(report, 'a'), ending(invoice, 'a')];
+    expect(after([ending(mail, 'a'), ending(mail, 'b')])).toEqual([ending(mail, 'b')]);
+    expect(after([...others, ending(mail, 'a')])).toEqual(others);
+  });
+
+  it('lose their note without a turn if the limit still has room', () => {
+    const { turns } = roomOf({ maxInProgress: 2 }, { notes: [entry(mail)] });
+    turns.noteTaken(mail, [task()]);
+    expect(turns.stored).toMatchObject({ notes: [], turns: [] });
+  });
+
+  it('write nothing in their turn when they are last in line', () => {
+    const { turns } = roomOf(oneSlot, {
+      takers: [{ types: mail, atMs: nowMs }],
+      notes: [entry(report), entry(mail)],
+      turns: [entry(mail, { untilMs: nowMs + 1 })],
+    });
+    turns.noteTaken(mail, [task()]);
+    expect(turns.hasChanged).toBe(false);
   });
 
   it('get no turn if they have left another slot free', () => {
@@ -146,6 +225,16 @@ describe('L9: callers that get a task', () => {
       ],
       [report, mail],
     ],
+    ['join a recent rival', mail, [[report, 0]], [report, mail]],
+    [
+      'keep only the last rival',
+      mail,
+      [
+        [report, 60_000],
+        [invoice, 0],
+      ],
+      [invoice, mail],
+    ],
     ['forget a rival after ten minutes', mail, [[report, 600_000]], [mail]],
   ])('%s', (_, types, before, after) => {
     const { turns } = roomOf(oneSlot, {
@@ -193,6 +282,33 @@ describe('L9: waiting callers', () => {
     );
     const crowd = Array.from({ length: maxNotes.ofQueue }, (_, index) => entry(index + 10));
     expect(notesAfter(crowd, [wanted(null)])).toBeNull();
+  });
+
+  it('count only their own notes, and get no second note beyond the limit for the same urgency', () => {
+    const full = (types) =>
+      Array.from({ length: maxNotes.ofTypes }, (_, key) => entry(types, { limitKey: String(key) }));
+    const limits = { perKey: oneSlot };
+    expect(notesAfter(full(report), [wanted('x')], limits)).toHaveLength(maxNotes.ofTypes + 1);
+    expect(notesAfter(full(mail), [wanted('x', 0), wanted('y', 0)], limits)).toHaveLength(
+      maxNotes.ofTypes + 1,
+    );
+  });
+
+  it.each([
+    [[], false],
+    [[mail], false],
+    [[report], true],
+    [[mail, report], true],
+  ])('have a rival among the types %j: %s', (all, hasRival) => {
+    const takers = all.map((types) => ({ types, atMs: nowMs }));
+    expect(roomOf(oneSlot, { takers }).turns.hasRival(mail)).toBe(hasRival);
+  });
+
+  it('withdraw only their own notes when they leave', () => {
+    const { turns } = roomOf(oneSlot, { notes: [entry(mail), entry(report)] });
+    turns.withdraw(mail);
+    expect([mail, report].map((types) => turns.hasUsable(types))).toEqual([false, true]);
+    expect([mail, report].map((types) => turns.needsNote(types))).toEqual([true, false]);
   });
 
   it('withdraw a note whose room they have not used, unless they have yielded', () => {
