@@ -24,6 +24,7 @@ const runsAlone = ({ tasks, join }: EnqueueCall): boolean => join !== undefined 
 @Injectable()
 export class EnqueueService {
   private readonly batcher: QueueBatcher<EnqueueCall, EnqueueOutcome>;
+  private readonly responses = new WeakMap<object, Promise<EnqueuedTask[]>>();
 
   constructor(
     private readonly transactions: TaskTransactions,
@@ -63,13 +64,21 @@ export class EnqueueService {
     return id === undefined ? { tasks } : { tasks, join: { id } };
   }
 
-  private async submit(call: EnqueueCall): Promise<EnqueuedTask[]> {
+  private submit(call: EnqueueCall): Promise<EnqueuedTask[]> {
+    const response = this.respondTo(call);
+    this.responses.set(call, response);
+    return response;
+  }
+
+  private async respondTo(call: EnqueueCall): Promise<EnqueuedTask[]> {
     try {
       const outcome = await this.batcher.submit(call);
       if (outcome === 'key-reused') throw keyReused();
       return outcome;
     } catch (error) {
-      if (error instanceof QueueFull) this.recorder.recordRefusal(error.queueId);
+      if (!(error instanceof QueueFull)) throw error;
+      if (!(await error.isConfirmed(this.responses))) return await this.respondTo(call);
+      this.recorder.recordRefusal(error.queueId);
       throw error;
     }
   }

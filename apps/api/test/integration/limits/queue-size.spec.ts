@@ -76,6 +76,35 @@ describe('A queue with maxLive (L8)', () => {
     expect((await keyed('second')).status).toBe(201);
   });
 
+  it.each([
+    ['conflicts', 'another', 'dedup_conflict'],
+    ['is a duplicate', 'same', 'duplicate'],
+  ])('accepts a call if the call that was to fill the queue %s after all', async (_, payload, outcome) => {
+    const queue = await here.makeQueue({ limits: { maxLive: 1 } });
+    const { app } = spool.application;
+    const transactions = app.get(TaskTransactions);
+    const original = transactions.run.bind(transactions);
+    // Between the rollback and the repetition, another replica uses the key for a task that completes at once.
+    const run = jest.spyOn(transactions, 'run').mockImplementation((purpose, work) =>
+      original(purpose, work).catch(async (error) => {
+        run.mockRestore();
+        await elsewhere.enqueue(queue, { dedupKey: 'key', payload });
+        await elsewhere.complete([await elsewhere.takeOne(queue)]);
+        throw error;
+      }),
+    );
+    const outcomes = ['key', undefined, undefined].map((dedupKey) =>
+      app
+        .get(EnqueueService)
+        .enqueue(queue, [newTask.parse({ payload: 'same', dedupKey })], testAuditContext(), null)
+        .then(
+          ([task]) => (task.deduplicated ? 'duplicate' : 'new'),
+          ({ code }) => code,
+        ),
+    );
+    expect(await Promise.all(outcomes)).toEqual([outcome, 'new', 'queue_full']);
+  });
+
   it('gives each merged call its own outcome, in two transactions', async () => {
     const queue = await here.makeQueue({ limits: { maxLive: 3 } });
     await here.enqueue(queue, { dedupKey: 'o' });
