@@ -43,9 +43,11 @@ const amongBusyTypes = async (side: SpoolSide, durationMs: number): Promise<Work
 const behindBacklog = async (side: SpoolSide, count: number): Promise<WorkloadRun> => {
   const queue = await MeasuredQueue.create(side, 'deep', { limits: { maxInProgress: slots } });
   const waitsMs: number[] = [];
+  // The backlog comes first, so that no claim of the idle worker has read past it yet.
+  await queue.enqueue(count, () => ({ type: 'report' }));
   await queue.withWorkers(workersOf(['report', 'mail']), async () => {
     while (waitsMs.length < 3) {
-      await queue.topUp(count, () => ({ type: 'report' }));
+      await pause(500);
       const sentAtMs = performance.now();
       const [{ number } = { number: -1 }] = await queue.enqueue(1, () => ({ type: 'mail' }));
       while (!queue.starts.has(number) && performance.now() - sentAtMs < patienceMs) await pause(5);
