@@ -6,5 +6,5 @@ export const releases: readonly Required<Build>[] = [
   { name: '0.6.0', commit: 'cb30a0a4', recording: '0.6.0' },
   // The libraries changed between the recording named 0.7.0 and this commit.
   { name: '0.7.0', commit: '82200945', recording: '82200945' },
-  { name: '0.8.0', commit: '813bba52', recording: '0.8.0' },
+  { name: '0.8.0', commit: 'da833770', recording: '0.8.0' },
 ];
