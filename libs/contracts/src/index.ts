@@ -54,5 +54,6 @@ export * from './time.js';
 export * from './traces/parse-trace.js';
 export * from './traces/root-cause.js';
 export * from './traces/shorten-stack.js';
+export * from './traces/url-passwords.js';
 export type { TracedError, TraceFrame } from './traces/trace.js';
 export * from './utf8.js';

@@ -1,6 +1,8 @@
 import {
   limits,
   shortenStack,
+  stackWithoutUrlPasswords,
+  withoutUrlPasswords,
   type CompleteItem,
   type CompleteResult,
   type DequeueRequest,
@@ -307,7 +309,11 @@ const failAttempt = (
   const { maxAttempts, backoff = queue.configuration.backoff } = task.fields;
   const { retryable, retryAfterMs = null } = failure;
   const { type = null, message, stack } = failure.error;
-  const error = { type, message, stack: typeof stack === 'string' ? shortenStack(stack) : undefined };
+  const error = {
+    type,
+    message: withoutUrlPasswords(message),
+    stack: typeof stack === 'string' ? shortenStack(stackWithoutUrlPasswords(stack)) : undefined,
+  };
   task.firstToken ??= lease.token;
   task.history.push({ ...toRunningAttempt(task, lease), endedAt: isoTime(nowMs), outcome, error });
   // With `random: 1`, jitter never shortens the delay, so tests are repeatable.

@@ -39,6 +39,59 @@ describe('An error that a worker reports', () => {
     expect(stack).toMatch(new RegExp(`^${character}+\\n.*left out.*\\n[.]{3}${character}+end$`, 'u'));
   });
 
+  it.each([
+    ['mysql://app:s3cret@db:3306/shop', 'mysql://app:***@db:3306/shop'],
+    ['redis://:s3cret@cache', 'redis://:***@cache'],
+    ['amqp://app:s3@c:r#e?t@broker', 'amqp://app:***@broker'],
+    ['smtp://ann@example.com:1234@mail', 'smtp://ann@example.com:***@mail'],
+    ['redis://a:1,redis://:s3cret@b,redis://:s3cret@c', 'redis://a:1,redis://:***@b,redis://:***@c'],
+    ['{"url":"ftp://app:s3cret@host","to":"a@b.c"}', '{"url":"ftp://app:***@host","to":"a@b.c"}'],
+    ['https://app:s3cret@host?to=a@b.c', 'https://app:***@host?to=a@b.c'],
+    [String.raw`https:\/\/app:s3cret@host\/`, String.raw`https:\/\/app:***@host\/`],
+    ['https://app:s3\0cret@host', 'https://app:***@host'],
+  ])('loses the password of %j', (text, stored) => {
+    expect(failureOf({ type: text, message: text, stack: `Error: ${text}` })).toMatchObject({
+      type: stored,
+      message: stored,
+      stack: `Error: ${stored}`,
+    });
+  });
+
+  it.each([
+    'https://host:8443/users/a@b.c',
+    'https://host:8443?to=a@b.c',
+    'https://host:8443 refused a@b.c',
+    'http://[::1]:80?to=a@b.c',
+    'ssh://git@host:22',
+    '{"url":"https://host","to":"a@b.c"}',
+    '{"url":"https://host:8443","to":"a@b.c"}',
+  ])('keeps %s, which has no password', (message) => {
+    expect(failureOf({ message }).message).toBe(message);
+  });
+
+  it('loses a password that the limit would cut', () => {
+    const start = 'x'.repeat(limits.errorMessageBytes - 20);
+    expect(failureOf({ message: `${start} ftp://app:${'s3cret'.repeat(9)}@host` }).message).toBe(
+      `${start} ftp://app:***@host`,
+    );
+  });
+
+  it.each(['a', ':', '@', '://', '://a:', '?a'])('may repeat %s a million times', (part) => {
+    const text = `ftp://app:${part.repeat(1_000_000)}`;
+    expect(failureOf({ message: text, stack: text }).message).toMatch(/^ftp:\/\/app:/);
+  });
+
+  it('keeps the source lines of a trace', () => {
+    const trace = (password: string) =>
+      [
+        'Traceback (most recent call last):',
+        '  File "/app/sync.py", line 3, in sync',
+        '    get(f"https://{user}:{password}@host").raise_for_status()',
+        `HTTPError: 401 for url: https://app:${password}@host/`,
+      ].join('\n');
+    expect(failureOf({ message: '', stack: trace('s3cret') }).stack).toBe(trace('***'));
+  });
+
   it('has a type of at most 200 characters', () => {
     expect([...(failureOf({ message: '', type: '😀'.repeat(500) }).type ?? '')]).toHaveLength(200);
   });

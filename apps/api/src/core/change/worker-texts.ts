@@ -1,5 +1,11 @@
 /** Sanitizes and truncates workers' errors and log lines for storage. No input is rejected. */
-import { type FailItem, limits, shortenStack } from '@spool/contracts';
+import {
+  type FailItem,
+  limits,
+  shortenStack,
+  stackWithoutUrlPasswords,
+  withoutUrlPasswords,
+} from '@spool/contracts';
 import type { Failure } from '../transaction/locked-tasks.js';
 
 const typeCharacters = 200;
@@ -21,10 +27,15 @@ const storable = (text: string): string => text.toWellFormed().replaceAll(contro
 export const cleanText = (text: string, bytes: number): string =>
   truncate(storable(text.slice(0, bytes)), bytes);
 
+/** Hides passwords first, because a cut could separate one from the `@` by which it is recognised. */
+const errorText = (text: string, bytes: number): string =>
+  truncate(withoutUrlPasswords(storable(text)), bytes);
+
 /** Cleans and truncates an error that a worker reports; no error is refused. */
 export const failureOf = ({ type, message, stack }: FailItem['error']): Failure => ({
-  type: [...cleanText(type ?? '', 4 * typeCharacters)].slice(0, typeCharacters).join('') || null,
-  message: cleanText(message, limits.errorMessageBytes),
-  stack: stack === null || stack === undefined ? null : shortenStack(storable(stack)),
+  type: [...errorText(type ?? '', 4 * typeCharacters)].slice(0, typeCharacters).join('') || null,
+  message: errorText(message, limits.errorMessageBytes),
+  stack:
+    stack === null || stack === undefined ? null : shortenStack(stackWithoutUrlPasswords(storable(stack))),
   lapsed: false,
 });

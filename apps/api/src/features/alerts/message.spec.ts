@@ -78,6 +78,7 @@ describe('A message for Slack', () => {
 it.each([
   ['getaddrinfo ENOTFOUND mail.shop.example', 'getaddrinfo ENOTFOUND (hidden)'],
   ['connect ECONNREFUSED 10.1.2.3:25; fd00::7', 'connect ECONNREFUSED (hidden):25; (hidden)'],
+  ['451 ldap://mta:s3cret@directory is down', '451 ldap://mta:***@directory is down'],
   ['550 a (p@ss) may not relay', '550 (hidden) ((hidden)) may not relay'],
   ["does not match certificate's altnames: DNS:*.shop.example", "does not match certificate's altnames."],
 ])('An error hides the address: %s', (error, shown) => {

@@ -37,6 +37,12 @@ describe('The response of a receiver', () => {
     expect(answered(201, body)).toEqual({ kind: 'completed', result, mayStillRun: false });
   });
 
+  it('fails without the password of a URL in its body', () => {
+    expect(answered(500, 'Cannot reach mysql://app:s3cret@db')).toMatchObject({
+      error: { message: 'Cannot reach mysql://app:***@db' },
+    });
+  });
+
   it('has no result where its body broke off', () => {
     expect(answered(200, '12', { isWhole: false, hasEnded: false })).toEqual({
       kind: 'completed',

@@ -6,6 +6,7 @@ import {
   limits,
   parseHttpDate,
   parseRetryAfter,
+  withoutUrlPasswords,
 } from '@spool/contracts';
 import type { Answer, PostResult } from '../../outbound/answer.js';
 import { parseValue } from '../../http/json-parse.js';
@@ -126,7 +127,7 @@ export const outcomeOf = (
     kind: 'failed',
     error: {
       type: `HTTP_${status}`,
-      message: startOfBody(result).trim() || `The receiver responded with ${status}.`,
+      message: withoutUrlPasswords(startOfBody(result).trim()) || `The receiver responded with ${status}.`,
     },
     retryable: String(headers['spool-retry']).trim().toLowerCase() !== 'never',
     retryAfterMs: retryAfterMsOf(headers['retry-after'], parseHttpDate(headers.date ?? '', nowMs) || nowMs),

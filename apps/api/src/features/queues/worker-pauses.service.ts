@@ -1,5 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { type ItemRefusal, limits, type WorkerPauseRequest, type WorkerPauseResult } from '@spool/contracts';
+import {
+  type ItemRefusal,
+  limits,
+  type WorkerPauseRequest,
+  type WorkerPauseResult,
+  withoutUrlPasswords,
+} from '@spool/contracts';
 import { checkToken, noOverride, overrideAt, pauseAfterWorker } from '@spool/thread-engine';
 import { type PresentedToken, refusalOf, withTokenStates } from '../../core/change/token-states.js';
 import { toTermsResponse } from '../../core/limit-causes.js';
@@ -45,8 +51,11 @@ export class WorkerPausesService {
     request: WorkerPauseRequest,
     audit: AuditContext,
   ): Promise<WorkerPauseResult | ItemRefusal> {
+    // The reason is often the message of an error. Hiding a short password makes it longer.
+    const reason =
+      request.reason && [...withoutUrlPasswords(request.reason)].slice(0, limits.reasonCharacters).join('');
     // Other calls of workers are not audited, but operators must be able to see who has paused a key.
-    const asked = { id, ...request, audit: { ...audit, isAudited: true } };
+    const asked = { id, ...request, reason, audit: { ...audit, isAudited: true } };
     // A transaction runs on the primary. A plain read could go to a standby that does not have the lease yet.
     const found = await this.database.write((sql) => findLeasedKey(sql, asked));
     return 'status' in found ? found : await this.turns.submit(found.queue.name, { ...asked, ...found });

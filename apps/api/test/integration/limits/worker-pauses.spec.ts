@@ -60,6 +60,14 @@ describe('L12: a worker that pauses the key of its task', () => {
     expect(await here.dequeue(other)).toHaveLength(1);
   });
 
+  it('stores the reason without the password of a URL', async () => {
+    const { queue, tasks } = await hold(['a']);
+    await pause(tasks[0], { reason: '429 from https://app:s@host/'.padEnd(limits.reasonCharacters, 'x') });
+    const reason = '429 from https://app:***@host/'.padEnd(limits.reasonCharacters, 'x');
+    expect(await overridesOf(queue)).toMatchObject([{ pause: { reason } }]);
+    expect(await auditOf(queue)).toMatchObject([{ reason }]);
+  });
+
   it('may name a reserved task', async () => {
     const queue = await here.makeQueue({ lookahead: 5, keepaliveTimeoutMs: hourMs });
     const threadId = freshName('thread');

@@ -1,0 +1,31 @@
+/** Many clients and drivers put their whole URL into the message of an error. */
+import { parseTrace } from './parse-trace.js';
+
+/**
+ * Matches from `://` to the last `@` before a slash or a blank, because a password may contain `@`. No match can
+ * reach into the next URL, so the time is linear. PHP escapes slashes in JSON.
+ */
+const credentials = /(:\\?\/\\?\/[^\s/:"'?[]*:)([^\s/]+@)/g;
+/** A query, or the end of a quoted URL. An `@` behind it belongs to something else, such as a mail address. */
+const endOfHost = /\?[\w.-]{1,40}=|\\?["'][,:)\]}]/;
+
+/** Replaces the password of each `scheme://user:password@host` with `***`. */
+export const withoutUrlPasswords = (text: string): string =>
+  text.replaceAll(credentials, (whole, start: string, rest: string) => {
+    const port = /^\d{1,5}/.exec(rest)?.[0];
+    if (port !== undefined && rest.search(endOfHost) === port.length) return whole;
+    const firstAt = rest.indexOf('@');
+    const hostLength = rest.slice(firstAt).search(endOfHost);
+    return `${start}***${rest.slice(rest.lastIndexOf('@', hostLength < 0 ? Infinity : firstAt + hostLength))}`;
+  });
+
+/** The same for a stack trace. Its lines of source code stay as they are, because they decide the error group. */
+export const stackWithoutUrlPasswords = (stack: string): string => {
+  if (stack.search(credentials) < 0) return stack;
+  const frames = parseTrace(stack).errors.flatMap((error) => error.frames);
+  const sourceLines = new Set(frames.flatMap(({ source, lines }) => (source === '' ? [] : lines.slice(1))));
+  return stack
+    .split('\n')
+    .map((text, line) => (sourceLines.has(line) ? text : withoutUrlPasswords(text)))
+    .join('\n');
+};
