@@ -4,41 +4,45 @@
  */
 import { builtInClassOf, isRecord } from './json.js';
 import { childLogger, type LogFields, type Logger } from './logger.js';
-import { isError } from './worker/error-text.js';
+import { attempt, isError, memberOf, textOf } from './worker/error-text.js';
 
-const httpFields: readonly PropertyKey[] = ['request', 'response', 'config', 'headers'];
+const httpFields: readonly unknown[] = ['request', 'response', 'config', 'headers'];
+/** The worker reads these to report any failure. Some are getters in every DOMException, and `stack` in newer Node. */
+const basicFields: readonly unknown[] = ['name', 'message', 'stack', 'code'];
+const causeFields: readonly unknown[] = ['cause', 'errors'];
 
-/** Limits, because a field can lead to all objects of an application, and a getter can make new errors without end. */
-const maxObjects = 10_000;
-const maxObjectsWithErrors = 100_000;
+/** A field can lead to all objects of an application, and reading them would block the event loop. */
+const maxValues = 10_000;
+/** Objects take turns, so that a long list does not crowd out the small fields beside it. */
+const valuesPerTurn = 100;
+const leftOut = '[left out]';
 
 const customInspect = Symbol.for('nodejs.util.inspect.custom');
 
-/** The copies of errors. Searching one again would call its `toJSON`, which searches in turn. */
+/** The copies of errors. A method of a copy can return the copy, which needs no second search. */
 const finished = new WeakSet<object>();
+
+/** What the logger gets in place of an object. Later calls of getters share it, so that a cycle stays a cycle. */
+type Copies = Map<unknown, object | typeof leftOut>;
 
 interface Member {
   readonly key: unknown;
-  readonly value: unknown;
+  readonly value?: unknown;
   readonly isEnumerable: boolean;
+  /** A getter has no `value`. Calling it could consume a response, so only the logger may ask for that. */
+  readonly isGetter?: boolean;
 }
 
 /** An object that can be reached from the logged error. */
 interface Part {
+  readonly original: object;
   readonly holders: Part[];
-  /** All but the HTTP fields. */
-  members: readonly Member[];
+  /** Those that have been read, without the HTTP fields. */
+  readonly members: Member[];
+  /** Null once all members have been read. */
+  unread: Iterator<Member, undefined> | null;
   needsCopy: boolean;
 }
-
-/** Getters, proxies and methods are the application's code, and their exceptions must not cost the log line. */
-const attempt = <Value>(read: () => Value): Value | undefined => {
-  try {
-    return read();
-  } catch {
-    return undefined;
-  }
-};
 
 const isPropertyKey = (key: unknown): key is string | symbol =>
   typeof key === 'string' || typeof key === 'symbol';
@@ -48,68 +52,104 @@ const prototypesOf = (value: object): object[] => {
   return prototype === null ? [] : [prototype, ...prototypesOf(prototype)];
 };
 
-const isPlain = (value: object): boolean => prototypesOf(value).length <= 1;
+const classesOf = (value: object): object[] => prototypesOf(value).slice(0, -1);
 
-/** Includes the getters of an error's classes, which fail on a copy if they read private fields. */
-const membersOf = (value: object): Member[] => {
-  if (value instanceof Map || value instanceof Set)
-    return [...value.entries()].map(([key, item]: unknown[]) => ({ key, value: item, isEnumerable: true }));
-  const members = new Map<PropertyKey, Member>();
-  for (const owner of isError(value) ? [value, ...prototypesOf(value).slice(0, -1)] : [value])
-    for (const key of Reflect.ownKeys(owner)) {
-      const { get, enumerable = false } = Reflect.getOwnPropertyDescriptor(owner, key) ?? {};
-      const isRead = get === undefined ? owner === value : enumerable || isError(value);
-      if (isRead && !members.has(key))
-        members.set(key, {
-          key,
-          value: attempt((): unknown => Reflect.get(value, key)),
-          isEnumerable: enumerable,
-        });
-    }
-  return [...members.values()];
+const isPlain = (value: object): boolean => classesOf(value).length === 0;
+
+/** Listing all keys of a long array would take longer than the whole search. */
+const keysOf = (value: object): (string | symbol)[] => {
+  if (!Array.isArray(value)) return Reflect.ownKeys(value);
+  return value.length > maxValues
+    ? Array.from({ length: maxValues + 1 }, (_, index) => String(index))
+    : Reflect.ownKeys(value).filter((key) => key !== 'length');
 };
 
-const isHttpField = (holder: object, { key, value }: Member): boolean => {
-  if (!isPropertyKey(key) || !httpFields.includes(key)) return false;
+/** Includes the getters of an error's classes, which fail on a copy if they read private fields. */
+function* membersOf(value: object): Generator<Member, undefined> {
+  if (value instanceof Map || value instanceof Set) {
+    for (const [key, item] of value.entries()) yield { key, value: item, isEnumerable: true };
+    return;
+  }
+  const isOfError = isError(value);
+  const seen = new Set<PropertyKey>();
+  for (const owner of isOfError ? [value, ...classesOf(value)] : [value])
+    for (const key of keysOf(owner)) {
+      if (seen.has(key)) continue;
+      seen.add(key);
+      const found = Reflect.getOwnPropertyDescriptor(owner, key);
+      const isEnumerable = found?.enumerable === true;
+      if (found?.get === undefined) {
+        if (owner === value) yield { key, value: found?.value, isEnumerable };
+      } else if (isOfError && basicFields.includes(key))
+        yield { key, value: memberOf(value, key), isEnumerable };
+      else if (isOfError || isEnumerable) yield { key, isEnumerable, isGetter: true };
+    }
+}
+
+const isHttpField = (holder: object, { key, value, isGetter = false }: Member): boolean => {
+  if (!httpFields.includes(key)) return false;
   // In other data, a text or a number under such a name is no part of a call.
-  if (!isError(holder)) return isRecord(value);
+  if (!isError(holder)) return isGetter || isRecord(value);
   // The `response` of Nest's HttpException is what the application itself says about the error.
-  return value !== undefined && value !== null && !(key === 'response' && 'getResponse' in holder);
+  if (key === 'response' && 'getResponse' in holder) return false;
+  return isGetter || (value !== undefined && value !== null);
 };
 
 /** Whether an object keeps headers behind a getter or a method, as a Response, got's options and Node's requests do. */
 const hidesHeaders = (value: object): boolean =>
   !isError(value) && !isPlain(value) && ('headers' in value || 'getHeaders' in value);
 
-const call = (target: object, method: string): unknown => {
-  const found: unknown = Reflect.get(target, method);
-  return typeof found === 'function' ? Reflect.apply(found, target, []) : undefined;
+/** Reads the next members of an object, and returns how many it has read. */
+const takeTurn = (part: Part, link: (member: Member) => void): number => {
+  const { original } = part;
+  if (hidesHeaders(original)) Object.assign(part, { needsCopy: true, unread: null });
+  // `toJSON` can show what private fields hold. Pino marks each error, and so throws for a frozen one.
+  if (isError(original) && ('toJSON' in original || !Object.isExtensible(original))) part.needsCopy = true;
+  for (let read = 0; read < valuesPerTurn; read += 1) {
+    const member = part.unread?.next().value;
+    if (member === undefined) {
+      part.unread = null;
+      return read;
+    }
+    if (isHttpField(original, member)) part.needsCopy = true;
+    else {
+      if (member.isGetter === true && (isError(original) || isPlain(original))) part.needsCopy = true;
+      part.members.push(member);
+      attempt(() => link(member));
+    }
+  }
+  return valuesPerTurn;
 };
 
-/** Finds the objects that an error leads to, and marks those that have an HTTP field themselves. */
-const partsOf = (root: object): Map<object, Part> => {
-  const parts = new Map<object, Part>([[root, { holders: [], members: [], needsCopy: false }]]);
-  const link = (holder: Part, value: unknown): void => {
-    if (!isRecord(value) || ArrayBuffer.isView(value) || finished.has(value)) return;
-    if (!parts.has(value) && parts.size < (isError(value) ? maxObjectsWithErrors : maxObjects))
-      parts.set(value, { holders: [], members: [], needsCopy: false });
-    parts.get(value)?.holders.push(holder);
+/** Finds the objects that an error leads to, errors and causes first, and marks those that cannot be logged as they are. */
+const partsOf = (root: object, copies: Copies): Part[] => {
+  const parts = new Map<object, Part>();
+  const causes: Part[] = [];
+  const data: Part[] = [];
+  const partOf = (original: object, line: Part[]): Part => {
+    let part = parts.get(original);
+    if (part === undefined) {
+      part = { original, holders: [], members: [], unread: membersOf(original), needsCopy: false };
+      parts.set(original, part);
+      line.push(part);
+    }
+    return part;
   };
-  // The loop also visits the parts that it adds.
-  for (const [value, part] of parts)
-    attempt(() => {
-      part.needsCopy = hidesHeaders(value);
-      if (part.needsCopy) return;
-      const members = membersOf(value);
-      part.members = members.filter((member) => !isHttpField(value, member));
-      // Pino marks each error while it writes it, and so throws for a frozen error.
-      part.needsCopy =
-        part.members.length < members.length || (isError(value) && !Object.isExtensible(value));
-      for (const member of part.members) attempt(() => link(part, member.value));
-      // Only `toJSON` can show what private fields hold.
-      if (isError(value) && !part.needsCopy) link(part, call(value, 'toJSON'));
-    });
-  return parts;
+  partOf(root, causes);
+  for (let room = maxValues; room > 0;) {
+    const line = causes.length > 0 ? causes : data;
+    const part = line.shift();
+    if (part === undefined) break;
+    const link = ({ key, value }: Member): void => {
+      if (!isRecord(value) || ArrayBuffer.isView(value) || finished.has(value)) return;
+      if (copies.has(value)) part.needsCopy = true;
+      else partOf(value, isError(value) || causeFields.includes(key) ? causes : data).holders.push(part);
+    };
+    const read = attempt(() => takeTurn(part, link));
+    room -= read ?? 0;
+    if (read !== undefined && part.unread !== null) line.push(part);
+  }
+  return [...parts.values()];
 };
 
 const define = (copy: object, key: PropertyKey, value: unknown, enumerable = false): void =>
@@ -123,70 +163,124 @@ const emptyErrorLike = (original: Error): Error => {
   return copy;
 };
 
-/** Null for an object of another class, which is left out: only its class knows what may be printed of it. */
-const emptyLike = (value: object): object | null => {
-  if (isError(value)) return emptyErrorLike(value);
-  if (Array.isArray(value)) return [];
-  if (value instanceof Map) return new Map();
-  if (value instanceof Set) return new Set();
-  return isPlain(value) && builtInClassOf(value) === 'Object' ? {} : null;
+/** An object of another class is left out, because only its class knows what may be printed of it. */
+const emptyLike = ({ original, members, unread }: Part): object | typeof leftOut => {
+  if (unread !== null && members.length === 0) return leftOut;
+  if (isError(original)) return emptyErrorLike(original);
+  if (Array.isArray(original)) return [];
+  if (original instanceof Map) return new Map();
+  if (original instanceof Set) return new Set();
+  return isPlain(original) && builtInClassOf(original) === 'Object' ? {} : leftOut;
 };
 
-const add = (copy: object, { key, value, isEnumerable }: Member): void => {
-  if (copy instanceof Map) copy.set(key, value);
-  else if (copy instanceof Set) copy.add(value);
-  else if (Array.isArray(copy) && key === 'length') copy.length = Number(value);
-  else if (isPropertyKey(key)) define(copy, key, value, isEnumerable);
+const fill = (copy: object, { original, members, unread }: Part, copies: Copies): void => {
+  const mark = {
+    key: Array.isArray(copy) ? String(members.length) : '...',
+    value: leftOut,
+    isEnumerable: true,
+  };
+  const all: readonly Member[] = unread === null ? members : [...members, mark];
+  for (const { key, value, isEnumerable, isGetter } of all) {
+    const shown = copies.get(value) ?? value;
+    if (copy instanceof Map) copy.set(key, shown);
+    else if (copy instanceof Set) copy.add(shown);
+    else if (!isPropertyKey(key)) continue;
+    else if (isGetter !== true) define(copy, key, shown, isEnumerable);
+    else
+      Reflect.defineProperty(copy, key, {
+        // The console asks for a cause, but prints it only if it then finds a value in place of the getter.
+        get: (): unknown => {
+          const answer = withoutHttpFields(memberOf(original, key), copies);
+          define(copy, key, answer, isEnumerable);
+          return answer;
+        },
+        set: (given: unknown) => {
+          define(copy, key, given, isEnumerable);
+        },
+        enumerable: isEnumerable,
+        configurable: true,
+      });
+  }
 };
 
-/** Keeps the class of a copy from bringing the HTTP fields back, and from failing for want of its private fields. */
-const shield = (copy: object, original: object): void => {
-  for (const key of [...httpFields, customInspect])
-    if (key in copy && (key === customInspect || !Object.hasOwn(copy, key))) define(copy, key, undefined);
-  for (const method of ['toJSON', 'toString']) {
-    const own: unknown = Reflect.get(copy, method);
-    if (typeof own !== 'function') continue;
-    const answer = (): unknown =>
-      attempt((): unknown => Reflect.apply(own, copy, [])) ?? attempt(() => call(original, method));
-    define(copy, method, () => withoutHttpFields(answer()));
+/** Keeps the methods of a copy from bringing the HTTP fields back, and from failing for want of private fields. */
+const shield = (copy: object, original: object, copies: Copies): void => {
+  for (const key of httpFields)
+    if (isPropertyKey(key) && key in copy && !Object.hasOwn(copy, key)) define(copy, key, undefined);
+  const inherited = classesOf(copy).flatMap((owner) => Reflect.ownKeys(owner));
+  for (const key of new Set(['toJSON', customInspect, ...inherited])) {
+    const owner = [copy, ...classesOf(copy)].find((one) => Object.hasOwn(one, key)) ?? copy;
+    const method: unknown = Reflect.getOwnPropertyDescriptor(owner, key)?.value;
+    if (typeof method !== 'function' || key === 'constructor') continue;
+    define(copy, key, (...given: unknown[]): unknown => {
+      const answerOf = (target: object): unknown =>
+        attempt((): unknown => Reflect.apply(method, target, given));
+      // A text cannot be filtered, so it must not come from the original. The copy as an answer means "as usual".
+      if (key === customInspect) return (owner === copy ? undefined : answerOf(copy)) ?? copy;
+      return withoutHttpFields(answerOf(copy) ?? answerOf(original), copies);
+    });
   }
   finished.add(copy);
 };
 
 /**
- * Returns a copy of an error without the HTTP fields, also in the errors and the data that it holds. An error without
- * such fields is returned as it is. The original never changes, because listeners get it too.
+ * Returns a copy of an error without the HTTP fields, also in the errors and the data that it holds. An error that
+ * cannot have such fields is returned as it is. The original never changes, because listeners get it too.
  */
-const withoutHttpFields = (error: unknown): unknown => {
-  if (!isRecord(error) || finished.has(error)) return error;
-  const parts = partsOf(error);
-  const changed = new Set([...parts.values()].filter(({ needsCopy }) => needsCopy));
+const withoutHttpFields = (error: unknown, copies: Copies): unknown => {
+  if (!isRecord(error) || ArrayBuffer.isView(error) || finished.has(error)) return error;
+  const parts = copies.has(error) ? [] : partsOf(error, copies);
+  const changed = new Set(parts.filter(({ needsCopy, unread }) => needsCopy || unread !== null));
+  // The loop also visits the parts that it adds.
   for (const { holders } of changed) for (const holder of holders) changed.add(holder);
-  const copies = new Map<unknown, object | null>();
-  for (const [value, part] of parts) if (changed.has(part)) copies.set(value, emptyLike(value));
-  for (const [original, { members }] of parts) {
-    const copy = copies.get(original);
-    if (copy === undefined || copy === null) continue;
-    for (const member of members) {
-      const copied = copies.get(member.value);
-      if (copied !== null) add(copy, { ...member, value: copied ?? member.value });
-    }
-    if (isError(copy)) shield(copy, original);
+  for (const part of changed) copies.set(part.original, attempt(() => emptyLike(part)) ?? leftOut);
+  for (const part of changed) {
+    const copy = copies.get(part.original);
+    if (typeof copy !== 'object') continue;
+    fill(copy, part, copies);
+    if (isError(copy)) shield(copy, part.original, copies);
   }
-  return copies.has(error) ? (copies.get(error) ?? undefined) : error;
+  return copies.get(error) ?? error;
 };
 
-const printable = (fields: LogFields): LogFields => {
-  const copy = { ...fields };
-  for (const [name, value] of Object.entries(copy))
-    if (attempt(() => isError(value))) copy[name] = withoutHttpFields(value);
-  return copy;
+/** An error with only the name, the message and the stack of another. */
+const bareError = (error: unknown): Error => {
+  const bare = new Error();
+  for (const key of ['name', 'message', 'stack']) define(bare, key, textOf(memberOf(error, key) ?? ''));
+  return bare;
+};
+
+/** A serializer can throw, for example if it expects an HTTP field. The line is then written with less of its errors. */
+const write = (fields: LogFields, message: string, log: Logger['error']): void => {
+  const entries = Object.entries({ ...fields });
+  const errors = entries.filter(([, value]) => attempt(() => isError(value)));
+  const fieldsWith = (show: (error: unknown) => unknown): LogFields => ({
+    ...fields,
+    ...Object.fromEntries(errors.map(([name, error]) => [name, show(error)])),
+  });
+  try {
+    log(
+      fieldsWith((error) => withoutHttpFields(error, new Map())),
+      message,
+    );
+  } catch (refusal) {
+    if (errors.length === 0) throw refusal;
+    try {
+      log(fieldsWith(bareError), message);
+    } catch {
+      const stacks = errors.map(([, error]) => bareError(error).stack);
+      log(
+        Object.fromEntries(entries.filter((one) => !errors.includes(one))),
+        [message, ...stacks].join('\n'),
+      );
+    }
+  }
 };
 
 /** A logger whose lines, and those of its children, show errors without their HTTP requests and responses. */
 export const guardedLogger = (logger: Logger): Logger => {
   const at = (level: Exclude<keyof Logger, 'child'>) => (fields: LogFields, message: string) =>
-    logger[level](printable(fields), message);
+    write(fields, message, (...line) => logger[level](...line));
   const child = (context: LogFields): Logger => guardedLogger(childLogger(logger, context));
   return { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error'), child };
 };

@@ -1,6 +1,6 @@
 import { SpoolConnectionError, SpoolProblem, SpoolTimeoutError } from './errors.js';
 import type { LogFields, Logger } from './logger.js';
-import { isError, textOf } from './worker/error-text.js';
+import { causeOf, isError, textOf } from './worker/error-text.js';
 
 const minuteMs = 60_000;
 /**
@@ -27,7 +27,7 @@ const messageOf = (error: unknown): string =>
 
 /** The messages of an error and its causes, in one line. */
 const lineOf = (error: unknown, causes = maxCauses): string => {
-  const cause = isError(error) && causes > 0 ? error.cause : undefined;
+  const cause = causes > 0 ? causeOf(error) : undefined;
   const message = messageOf(error).replaceAll(/\s+/g, ' ');
   return cause === undefined ? message : `${message} (${lineOf(cause, causes - 1)})`;
 };

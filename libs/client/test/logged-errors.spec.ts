@@ -5,6 +5,7 @@ import { inspect, types } from 'node:util';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { pino } from 'pino';
 import { type Handler, type LogFields, type Logger, SpoolClient } from '../src/index.js';
+import { failureOf } from '../src/worker/errors.js';
 import { pass } from './fake-clock.js';
 import { setUpGateways } from './gateway.js';
 
@@ -123,6 +124,15 @@ describe('The log of a failed attempt', () => {
     'a getter': () => Object.defineProperty(failed(), 'headers', { get: () => headers, enumerable: true }),
     'a getter that throws': () =>
       Object.defineProperty(new CallError(), 'body', { get: refuse, enumerable: true }),
+    'a getter in data': () =>
+      failed({
+        details: {
+          get reason() {
+            return new CallError();
+          },
+        },
+      }),
+    'an error at the end of much data': () => failed({ rows: [...Array(20_000).keys(), new CallError()] }),
     'private fields': () => new PrivateError('Failed.'),
     'a toJSON that keeps the original': () => failed({ headers, toJSON: () => ({ headers }) }),
   };
@@ -189,6 +199,98 @@ describe('The log of a failed attempt', () => {
     const { lines, logger } = pinoWithLines();
     await run(() => Promise.reject(Object.freeze(failed())), logger);
     expect(lines.map((line) => JSON.parse(line).err.message)).toEqual(['Failed.', 'Failed.']);
+  });
+});
+
+describe('The code of an error', () => {
+  class PartnerError extends Error {
+    readonly #response = new Response('<html>');
+
+    get isRead() {
+      return this.#response.bodyUsed;
+    }
+
+    get details() {
+      return this.#response.json();
+    }
+
+    describe() {
+      return `Status ${this.#response.status}`;
+    }
+  }
+
+  it('runs only when the logger asks', async () => {
+    const error = new PartnerError();
+    const [err] = (await run(() => Promise.reject(error))).errors as PartnerError[];
+    expect([error.isRead, err.describe()]).toEqual([false, 'Status 200']);
+    await expect(err.details).rejects.toThrow('JSON');
+    expect(err.isRead).toBe(true);
+  });
+
+  it('still gives the console its cause', async () => {
+    class WrappingError extends Error {
+      override get cause() {
+        return new CallError('No answer.');
+      }
+    }
+    const [err] = (await run(() => Promise.reject(new WrappingError()))).errors;
+    expect(inspect(err)).toContain('No answer.');
+    expect(allOf(err)).not.toContain(token);
+  });
+
+  it('still decides how the console prints it', async () => {
+    class InvalidError extends Error {
+      toJSON() {
+        return {};
+      }
+
+      [inspect.custom]() {
+        return `Invalid: ${this.message}`;
+      }
+    }
+    const [err] = (await run(() => Promise.reject(new InvalidError('name')))).errors;
+    expect(inspect(err)).toBe('Invalid: name');
+  });
+});
+
+it('The log of an error with much data has the start of the data, and the small fields', async () => {
+  const rows = Array.from({ length: 200_000 }, (_, id) => ({ id }));
+  const error = failed({ rows, order: { id: 7 }, cause: new RangeError('Too far.') });
+  const [err] = (await run(() => Promise.reject(error))).errors as { rows: unknown[] }[];
+  expect(err.rows.length).toBeLessThan(10_000);
+  expect([err.rows[0], err.rows.at(-1)]).toEqual([{ id: 0 }, '[left out]']);
+  expect(err).toMatchObject({ message: 'Failed.', order: { id: 7 }, cause: error.cause });
+});
+
+it.each([
+  ['some errors', (error: CallError) => (error.code ? error.config.headers : { stack: error.stack })],
+  ['all errors', refuse],
+])('A failure is logged although a serializer throws for %s', async (_, err) => {
+  const lines: string[] = [];
+  const logger = pino({ serializers: { err } }, { write: (line) => void lines.push(line) });
+  await run(() => Promise.reject(new CallError('No answer.')), logger);
+  expect(lines).toEqual([
+    expect.stringMatching(/taskId.*No answer.* at /),
+    expect.stringMatching(/taskId.*No answer.* at /),
+  ]);
+});
+
+describe('The text of thrown data', () => {
+  const data: Record<string, () => unknown> = {
+    'an error in data': () => ({ message: 'Failed.', error: new CallError() }),
+    'the JSON of an error': () => new CallError('Failed.').toJSON(),
+    'data as a cause': () => new Error('Failed.', { cause: { orderId: 7, error: new CallError() } }),
+    'the headers of an error': () => ({ message: 'Failed.', error: failed({ headers: { key: token } }) }),
+    'the options of a call': () => ({ message: 'Failed.', headers }),
+  };
+
+  it.each(Object.entries(data))('has no token when stored or logged: %s', async (_, make) => {
+    const { lines, logger } = pinoWithLines();
+    await run(() => Promise.reject(make()), logger);
+    for (const text of [JSON.stringify(failureOf(make())), lines.join()]) {
+      expect(text).toContain('Failed.');
+      expect(text).not.toContain(token);
+    }
   });
 });
 

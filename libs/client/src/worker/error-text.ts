@@ -1,20 +1,67 @@
 /** Prints what a handler has thrown. */
-import { limits, shortenStack, utf8Bytes } from '@spool/contracts';
-import { builtInClassOf } from '../json.js';
+import {
+  limits,
+  shortenStack,
+  stackWithoutUrlPasswords,
+  utf8Bytes,
+  withoutUrlPasswords,
+} from '@spool/contracts';
+import { builtInClassOf, isRecord } from '../json.js';
+
+/** Getters, proxies and methods are the application's code. Neither an exception nor a rejection may get out. */
+export const attempt = <Value>(read: () => Value): Value | undefined => {
+  try {
+    const value = read();
+    if (value instanceof Promise) value.catch(() => undefined);
+    return value;
+  } catch {
+    return undefined;
+  }
+};
+
+export const memberOf = (value: unknown, name: PropertyKey): unknown =>
+  isRecord(value) ? attempt((): unknown => Reflect.get(value, name)) : undefined;
 
 /** The name of an error, or its class name if it sets no name. */
 export const typeOf = (error: Error): string => {
-  const name = error.name === 'Error' ? error.constructor.name : textOf(error.name);
+  const name = attempt(() => (error.name === 'Error' ? error.constructor.name : textOf(error.name))) ?? '';
   return name === '' ? 'Error' : name.slice(0, limits.labelCharacters);
 };
 
+const callFields = new Set(['config', 'request', 'response', 'options']);
+/** Node and superagent keep headers under other names too. */
+const secretFields = new Set(['headers', 'auth', 'header', '_header', 'rawHeaders']);
+const secretFieldInJson = new RegExp(`"(?:${[...secretFields].join('|')})":`);
+
+const hasCredentials = (headers: unknown): boolean =>
+  isRecord(headers) && Object.keys(headers).some((name) => /authorization|cookie/i.test(name));
+
+/** JSON without the headers and credentials of calls. Outside an error or a call, `auth` may be the reason itself. */
+const jsonWithoutSecrets = (data: unknown): string => {
+  const isInCall = new Map<unknown, boolean>();
+  return JSON.stringify(data, function (this: object, key, value: unknown) {
+    const isInside = isInCall.get(this) === true;
+    if (secretFields.has(key) && (isInside || hasCredentials(value))) return undefined;
+    // `value` is what `toJSON` has returned, so only the holder shows whether it was an error.
+    if (isRecord(value)) isInCall.set(value, isInside || callFields.has(key) || isError(memberOf(this, key)));
+    return value;
+  });
+};
+
 export const textOf = (thrown: unknown): string => {
+  if (typeof thrown === 'string') return thrown;
   try {
-    return typeof thrown === 'string' ? thrown : (JSON.stringify(thrown) ?? String(thrown));
+    // A replacer is several times slower, and most data needs none.
+    const text = JSON.stringify(thrown) ?? String(thrown);
+    return secretFieldInJson.test(text) ? jsonWithoutSecrets(thrown) : text;
   } catch {
     return 'Something was thrown that has no text.';
   }
 };
+
+/** The text to report. Spool could not recognise a URL whose password the cut has split from its host. */
+export const messageOf = (thrown: unknown): string =>
+  withoutUrlPasswords(textOf(thrown)).slice(0, limits.errorMessageBytes);
 
 /** Like `instanceof Error`, but also recognises errors from other realms, such as a handler's sandbox. */
 export const isError = (thrown: unknown): thrown is Error =>
@@ -26,12 +73,10 @@ const causeBytes = 2_000;
 
 const maxSkippedCauses = 1_000;
 
-const memberOf = (value: unknown, name: string): unknown => {
-  try {
-    return typeof value === 'object' && value !== null ? Reflect.get(value, name) : undefined;
-  } catch {
-    return undefined;
-  }
+/** In some libraries, such as VError, `cause` is a method. */
+export const causeOf = (error: unknown): unknown => {
+  const cause = isError(error) ? memberOf(error, 'cause') : undefined;
+  return typeof cause === 'function' ? undefined : cause;
 };
 
 /**
@@ -58,17 +103,19 @@ const codeLinesOf = (error: Error): string => {
 };
 
 const traceOf = (thrown: unknown): string => {
-  if (!isError(thrown)) return textOf(thrown);
+  if (!isError(thrown)) return withoutUrlPasswords(textOf(thrown));
+  const stack = memberOf(thrown, 'stack');
   const trace =
-    typeof thrown.stack === 'string' ? thrown.stack : `${typeOf(thrown)}: ${textOf(thrown.message)}`;
-  return trace + codeLinesOf(thrown);
+    typeof stack === 'string' ? stack : `${typeOf(thrown)}: ${textOf(memberOf(thrown, 'message'))}`;
+  return stackWithoutUrlPasswords(trace) + codeLinesOf(thrown);
 };
 
 const innermostOf = (error: unknown, seen: ReadonlySet<unknown>): unknown => {
   let innermost = error;
   for (let skipped = 0; skipped < maxSkippedCauses; skipped += 1) {
-    if (!isError(innermost) || innermost.cause === undefined || seen.has(innermost.cause)) break;
-    innermost = innermost.cause;
+    const cause = causeOf(innermost);
+    if (cause === undefined || seen.has(cause)) break;
+    innermost = cause;
   }
   return innermost;
 };
@@ -76,8 +123,9 @@ const innermostOf = (error: unknown, seen: ReadonlySet<unknown>): unknown => {
 /** Prints the `cause` of an error and the `errors` of an AggregateError, recursively and without repeats. */
 function* causesOf(error: unknown, seen: Set<unknown>, depth: number): Generator<string, void, undefined> {
   if (!isError(error)) return;
-  const members: unknown[] = 'errors' in error && Array.isArray(error.errors) ? error.errors : [];
-  for (const [index, next] of [error.cause, ...members].entries()) {
+  const errors = memberOf(error, 'errors');
+  const members: unknown[] = Array.isArray(errors) ? errors : [];
+  for (const [index, next] of [causeOf(error), ...members].entries()) {
     if (next === undefined || next === null || seen.has(next)) continue;
     if (depth > maxCauseDepth || seen.size > maxCauses) return yield '\nFurther causes are left out.';
     // At the maximum depth, skip to the root cause, because it decides the error group.

@@ -1,6 +1,6 @@
 import { limits } from '@spool/contracts';
 import { brand, type SpoolProblemCode } from '../errors.js';
-import { isError, stackOf, textOf, typeOf } from './error-text.js';
+import { isError, memberOf, messageOf, stackOf, textOf, typeOf } from './error-text.js';
 
 /**
  * Throw this in a handler when a retry would fail too. The task dies at once, even if it has attempts left.
@@ -187,12 +187,10 @@ export const errorOf = (thrown: unknown): Error =>
 
 /** The failure to send for a value that a handler threw. */
 export const failureOf = (thrown: unknown): Failure => {
-  if (!isError(thrown)) {
-    const message = textOf(thrown).slice(0, limits.errorMessageBytes);
-    return { error: { message, type: 'NOT_AN_ERROR' }, retryable: true };
-  }
+  if (!isError(thrown))
+    return { error: { message: messageOf(thrown), type: 'NOT_AN_ERROR' }, retryable: true };
   const error = {
-    message: textOf(thrown.message).slice(0, limits.errorMessageBytes),
+    message: messageOf(memberOf(thrown, 'message')),
     type: typeOf(thrown),
     stack: stackOf(thrown),
   };

@@ -3,7 +3,7 @@ import { limits } from '@spool/contracts';
 import { SpoolProblem } from '../errors.js';
 import { isRefusal } from '../refusals.js';
 import type { CallOptions } from '../transport.js';
-import { textOf } from './error-text.js';
+import { messageOf } from './error-text.js';
 import type { PauseLimitKeyError } from './errors.js';
 import type { HeldTask } from './held-task.js';
 import type { KeyPauses } from './key-pauses.js';
@@ -39,7 +39,7 @@ const pauseKey = async (
   const all = [first, ...others];
   const forMs = first.pause.retryAfterMs;
   try {
-    const reason = textOf(first.pause.message).slice(0, limits.reasonCharacters);
+    const reason = messageOf(first.pause.message).slice(0, limits.reasonCharacters);
     const request = { leaseToken: task.leaseToken, forMs, ...(reason !== '' && { reason }) };
     const result = await settings.client.tasks.pauseLimitKey(task.id, request, options);
     backoff.recordSuccess();

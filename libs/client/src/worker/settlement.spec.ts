@@ -123,6 +123,25 @@ describe('The failure of a thrown value', () => {
     expect(failureOf(thrown)).toEqual({ error: { type: 'NOT_AN_ERROR', message }, retryable: true });
   });
 
+  it('ignores a cause that is a method, or that cannot be read', () => {
+    const method = Object.assign(new Error('Failed.'), { cause: () => undefined });
+    const getter = Object.defineProperty(new Error('Failed.'), 'cause', { get: () => JSON.parse('<') });
+    for (const error of [method, getter]) expect(failureOf(error).error.stack).toBe(error.stack);
+  });
+
+  it('loses a password that the limit would cut', () => {
+    const error = new Error(`${'x'.repeat(8_170)} ftp://app:${'s3cret'.repeat(9)}@host`);
+    expect(JSON.stringify(failureOf(error))).not.toContain('s3cret');
+  });
+
+  it.each([
+    { auth: { reason: 'expired' } },
+    { response: { reason: 'expired' } },
+    { headers: ['id', 'name'] },
+  ])('keeps the reason of %j', (thrown) => {
+    expect(failureOf(thrown).error.message).toBe(JSON.stringify(thrown));
+  });
+
   it('has its causes and aggregated errors in the stack, each once', () => {
     const refused = new Error('Refused.', { cause: { port: 25 } });
     const all = new AggregateError([refused, new RangeError('Too far.')], 'None worked.');
