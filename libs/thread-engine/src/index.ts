@@ -23,4 +23,5 @@ export * from './restart-order.js';
 export * from './room.js';
 export * from './stuck.js';
 export * from './thread.js';
+export * from './short-polls.js';
 export * from './turns.js';

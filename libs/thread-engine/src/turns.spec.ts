@@ -319,3 +319,28 @@ describe('L9: waiting callers', () => {
     expect([idle.hasNote(mail), idle.hasNote(report), yielding.hasNote(mail)]).toEqual([false, true, true]);
   });
 });
+
+describe('L9: a brief note', () => {
+  const brief = entry(mail, { untilMs: nowMs + 1_000, isBrief: true });
+  const notesAfter = (notes, isBrief) => {
+    const { turns } = roomOf(oneSlot, { notes }, { '': 1 });
+    turns.note(mail, [{ limitKey: null, priority: 5 }], isBrief);
+    return turns.stored.notes;
+  };
+
+  it('ends a second after the last refusal', () => {
+    expect(notesAfter([], true)).toEqual([brief]);
+    expect(notesAfter([{ ...brief, untilMs: nowMs + 1 }], true)).toEqual([brief]);
+  });
+
+  it('gives way to the note of a waiting worker of the same types', () => {
+    expect(notesAfter([entry(mail)], true)).toEqual([entry(mail)]);
+    expect(notesAfter([brief], false)).toEqual([entry(mail, { untilMs: nowMs + noteMs })]);
+  });
+
+  it('is not extended when the note before it is served', () => {
+    const { turns } = roomOf(oneSlot, { notes: [entry(report), brief] });
+    turns.noteTaken(report, [task()]);
+    expect(turns.stored.notes).toEqual([brief]);
+  });
+});

@@ -25,6 +25,8 @@ interface Entry {
   readonly limitKey: string;
   readonly priority: number;
   readonly untilMs: number;
+  /** Set in a note of workers that poll without a wait. Only their next refusal extends such a note. */
+  readonly isBrief?: true;
 }
 
 /** What all replicas share about one queue. */
@@ -55,6 +57,8 @@ interface TurnRoom {
 export const noteMs = 60_000;
 /** How long room is kept for a note. A note whose replica has died ends after this time. */
 const keptFreeMs = 1_000;
+/** Nobody withdraws the note of workers that poll without a wait, so it ends soon after their last poll. */
+export const briefNoteMs = keptFreeMs;
 /** An ended note keeps its place in line for a while, because a worker leaves and comes back between two long polls. */
 const placeKeptMs = 2_000;
 /**
@@ -124,14 +128,15 @@ export class Turns {
   }
 
   /** Writes or renews a note for each of these tasks, in queue order, that only a limit keeps from starting. */
-  note(types: number, tasks: readonly WantedTask[]): void {
+  note(types: number, tasks: readonly WantedTask[], isBrief = false): void {
     const { room } = this;
+    const life = isBrief ? { untilMs: room.nowMs + briefNoteMs, isBrief } : { untilMs: room.nowMs + noteMs };
     for (const { priority, ...task } of tasks) {
       const limitKey = (room.dependsOnKeys ? task.limitKey : null) ?? wholeQueue;
       if (room.letsStart(limitKey) || room.isKeyPaused(limitKey)) continue;
       const own = this.notes.filter((note) => note.types === types);
       const present = this.state.notes.find((note) => note.types === types && note.limitKey === limitKey);
-      const note = { types, limitKey, priority, untilMs: room.nowMs + noteMs };
+      const note = { types, limitKey, priority, ...life };
       if (present !== undefined && !this.isEnding(present) && present.priority <= priority) continue;
       const isCrowded = own.length >= maxNotes.ofTypes && own.some((other) => other.priority <= priority);
       if (present !== undefined) this.changeNotes((other) => (other === present ? note : other));
@@ -213,7 +218,9 @@ export class Turns {
       (note) => note.types !== types && note.priority === first.priority && this.isEnding(note),
     );
     this.changeNotes((note) =>
-      shortened.includes(note) ? { ...note, untilMs: this.room.nowMs + noteMs } : note,
+      shortened.includes(note) && note.isBrief !== true
+        ? { ...note, untilMs: this.room.nowMs + noteMs }
+        : note,
     );
   }
 

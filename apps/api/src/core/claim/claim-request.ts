@@ -3,9 +3,6 @@ import type { AuditContext } from '../../shared/caller.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { TypeFilter } from '../transaction/type-scans.js';
 
-/** A caller that does not wait for tasks is kept waiting for at most this long when its claim yields (L9). */
-export const longestYieldMs = 150;
-
 /** A caller's request for tasks of a queue. */
 export interface ClaimRequest {
   readonly max: number;

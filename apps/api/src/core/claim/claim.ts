@@ -53,8 +53,8 @@ export interface Claim {
   readonly remainder: Remainder;
   /** The time until a rate, an open breaker or the end of a yield allows the next task (L6). */
   readonly retryInMs?: number | undefined;
-  /** True if a full limit has stopped callers that have no note yet, although other types compete for it (L9). */
-  readonly mayNeedNote?: boolean;
+  /** Set if a full limit has stopped the callers while other types compete for it. `noted` if they have a note (L9). */
+  readonly refusal?: 'refused' | 'noted' | undefined;
 }
 
 interface GroupClaim extends Selection {
@@ -228,7 +228,7 @@ const choose = async (claim: GroupClaim, first: LockedReady): Promise<Decision> 
       queue: claim.queue,
       remainder: remainderOf(claim, first, 0),
       retryInMs: room.retryInMs,
-      mayNeedNote: mayNeedNote(claim),
+      refusal: refusalOf(claim),
     };
   // If the workers may not take all suspects among these tasks, keep the suspects that they may take. Then lock again,
   // skipping all other suspects (R33).
@@ -263,7 +263,7 @@ const choose = async (claim: GroupClaim, first: LockedReady): Promise<Decision> 
     queue,
     remainder: isOverridden ? 'ready' : remainderOf(claim, locked, tasks.length),
     retryInMs: locked.retryInMs ?? room.retryInMs,
-    mayNeedNote: tasks.length === 0 && locked.end !== 'empty' && mayNeedNote(claim),
+    refusal: tasks.length === 0 && locked.end !== 'empty' ? refusalOf(claim) : undefined,
     ...(tasks.length > 0 && {
       chosen: { queueNow: { queue, nowMs }, requests: group.requests, shares, reservations },
     }),
@@ -288,8 +288,10 @@ const admitAgain = (claim: GroupClaim, tasks: readonly ReadyTask[]): Promise<rea
   return admit(claim, tasks);
 };
 
-const mayNeedNote = ({ room: { turns }, types }: GroupClaim): boolean =>
-  turns.hasRival(digestOf(types)) && !turns.hasNote(digestOf(types));
+const refusalOf = ({ room: { turns }, types }: GroupClaim): Claim['refusal'] => {
+  if (!turns.hasRival(digestOf(types))) return undefined;
+  return turns.hasNote(digestOf(types)) ? 'noted' : 'refused';
+};
 
 const remainderOf = (
   { room, suspects }: GroupClaim,

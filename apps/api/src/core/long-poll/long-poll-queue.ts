@@ -44,6 +44,8 @@ export class LongPollQueue {
   state: Availability | 'unknown' = 'unknown';
   /** The queue as the last claim read it. */
   queue: QueueRecord | null = null;
+  /** Whether the last claim met a limit for which other types compete. */
+  refusal: ClaimResult['refusal'];
   private readonly waiters = new Set<Waiter>();
   /** The waiters for which no claim has run yet. */
   private readonly unserved = new Set<Waiter>();
@@ -208,6 +210,7 @@ export class LongPollQueue {
   private distribute(present: ReadonlySet<Waiter>, batch: readonly Waiter[], result: ClaimResult): void {
     const { queue, shares, remainder } = result;
     this.queue = queue;
+    this.refusal = result.refusal;
     if (remainder === 'locked') {
       this.retryLocked(present);
       return;

@@ -1,8 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import type { DequeueRequest } from '@spool/contracts';
+import { longestYieldMs } from '@spool/thread-engine';
 import { undoClaim } from '../../core/claim/undo-claim.js';
 import type { ClaimedTask } from '../../core/claim/lease-tasks.js';
-import { type ClaimRequest, isExchanging, longestYieldMs } from '../../core/claim/claim-request.js';
+import { type ClaimRequest, isExchanging } from '../../core/claim/claim-request.js';
 import { Waiter } from '../../core/long-poll/waiter.js';
 import { LongPollQueues } from '../../core/long-poll/long-poll-queues.js';
 import { TypeFilter } from '../../core/transaction/type-scans.js';

@@ -1,8 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import type { CompleteResult, ExchangeRequest, FailResult, ItemRefusal } from '@spool/contracts';
+import { longestYieldMs } from '@spool/thread-engine';
 import type { ReportResults } from '../../core/change/report.js';
-import { isExchanging, longestYieldMs } from '../../core/claim/claim-request.js';
+import { isExchanging } from '../../core/claim/claim-request.js';
 import { undoClaim } from '../../core/claim/undo-claim.js';
 import { WorkerCalls } from '../../core/claim/worker-calls.js';
 import type { ClaimedTask } from '../../core/claim/lease-tasks.js';

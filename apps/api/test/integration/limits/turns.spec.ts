@@ -168,6 +168,31 @@ describe('L9: a worker that waits at another replica', () => {
   });
 });
 
+describe('L9: a worker that polls without a wait', () => {
+  it.each([
+    [oneSlot, ['mail']],
+    [{ perKey: oneSlot }, ['mail']],
+    [oneSlot, undefined],
+  ])('gets a brief note at %j for the types %j, which ends when it stops', async (limits, types) => {
+    const { queue, held } = await fill(limits);
+    const { id } = await here.enqueue(queue, { ...mail, priority: 0 });
+    const pollUntil = (what, isDone) =>
+      until(what, async () => isDone(await elsewhere.dequeue(queue, { types })));
+    const hasNote = async () => (await readNotes(spool, queue)).length > 0;
+
+    await pollUntil('a note', hasNote);
+    for (const { untilMs } of await readNotes(spool, queue))
+      expect(untilMs).toBeLessThanOrEqual(Date.now() + 1_000);
+    await untilNotes(spool, queue, 0);
+
+    let running = held;
+    await pollUntil('the mail', async ([task]) => {
+      if (running !== undefined && (await hasNote())) running = await exchange(queue, running);
+      return task?.id === id;
+    });
+  });
+});
+
 describe('L9: workers of one type', () => {
   it('keep their slot, and write nothing, if no worker waits for the other tasks', async () => {
     const { queue, held: first } = await fill(oneSlot);

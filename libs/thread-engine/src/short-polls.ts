@@ -1,0 +1,45 @@
+/**
+ * Decides when workers that poll without a wait ask for a note (L9, see `turns.ts`).
+ *
+ * Such a worker is absent when its room becomes free, so the room stays unused until the worker's next poll. It
+ * therefore gets a note only if it polls often, and after a long gap it gets no new note for a while.
+ */
+import { briefNoteMs } from './turns.js';
+
+/** A caller that does not wait for tasks is kept waiting for at most this long when its claim yields. */
+export const longestYieldMs = 150;
+/** After room was kept through a long gap between two polls, the other workers have it for this many such gaps. */
+const restFactor = 4;
+/** Asking for a note costs a search and a write, so frequent polls do not ask every time. */
+const askEveryMs = 250;
+
+/** A poll at a limit. `refused` and `noted` mean that the limit has stopped it, without or with a note. */
+export interface ShortPoll {
+  readonly atMs: number;
+  readonly outcome: 'passed' | 'refused' | 'noted';
+}
+
+/** What a replica knows about the polls for one set of types in one queue. */
+export interface PollHistory extends ShortPoll {
+  readonly asksForNote: boolean;
+  /** When the workers last asked for a note. Null if a poll has passed since. */
+  readonly askedAtMs: number | null;
+  readonly restsUntilMs: number;
+}
+
+export const afterPoll = (last: PollHistory | undefined, poll: ShortPoll): PollHistory => {
+  if (last === undefined) return { asksForNote: false, askedAtMs: null, restsUntilMs: poll.atMs, ...poll };
+  const { atMs, outcome } = poll;
+  const gapMs = atMs - last.atMs;
+  const hasLostNote = (last.asksForNote || last.outcome === 'noted') && outcome !== 'noted';
+  const keptMs = Math.min(gapMs, briefNoteMs);
+  const restsUntilMs =
+    hasLostNote && gapMs > longestYieldMs ? last.atMs + keptMs + restFactor * keptMs : last.restsUntilMs;
+  if (outcome === 'passed') return { asksForNote: false, askedAtMs: null, restsUntilMs, ...poll };
+  const asksForNote =
+    last.outcome !== 'passed' &&
+    gapMs < briefNoteMs &&
+    (outcome === 'noted' || atMs >= restsUntilMs) &&
+    (last.askedAtMs === null || atMs - last.askedAtMs >= askEveryMs);
+  return { asksForNote, askedAtMs: asksForNote ? atMs : last.askedAtMs, restsUntilMs, ...poll };
+};
