@@ -1,21 +1,16 @@
-import { setTimeout as pause } from 'node:timers/promises';
 import type { ServerStanding } from '@spool/thread-engine';
 import type { PoolConnection } from 'mysql2';
 import type { DataSource } from 'typeorm';
 import type { Metrics, Sample } from '../telemetry/metrics.js';
 import { BorrowedConnection, sessionIds } from './borrowed-connection.js';
+import { ConnectionQueue } from './connection-queue.js';
 import { resetConnection, resetSocket, serverTypeOf, socketOf } from './data-source.js';
-import { DatabaseUnavailable, hasTimedOut, hourlyLimitOf, isConnectionLimit } from './database-error.js';
-import { LimitBackoff, limitTrialMs } from './limit-backoff.js';
+import { hasTimedOut, hourlyLimitOf } from './database-error.js';
+import { LimitBackoff } from './limit-backoff.js';
 import type { LivenessProbe } from './liveness.js';
 import { PipelinedSession } from './pipelined-session.js';
 import type { Access, ServerGate } from './server-gate.js';
 import { prepareSession } from './server/settings.js';
-
-/** How long a caller waits for a connection while all are in use. */
-const borrowTimeoutMs = 10_000;
-
-const limitDelayMs = 50;
 
 /**
  * How long a write waits for the replica to switch to a new database server. The write tries at most `maxServerChecks`
@@ -37,27 +32,6 @@ const endsWithin = (work: Promise<void> | undefined, timeoutMs: number): Promise
       )
       .finally(() => clearTimeout(timer));
   });
-
-const poolBusy = (): Error =>
-  new DatabaseUnavailable('Every connection to the database has been in use for 10 s: try again shortly.');
-
-/** Waits for a connection of the pool. A connection that arrives after the timeout is returned to the pool. */
-const connectInTime = async ({ driver }: DataSource): Promise<PoolConnection> => {
-  // TypeORM does not type its driver's connections.
-  const connecting = driver.obtainMasterConnection() as Promise<PoolConnection>;
-  let timer: NodeJS.Timeout | undefined;
-  const timeout = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => {
-      connecting.then((connection) => connection.release()).catch(() => undefined);
-      reject(poolBusy());
-    }, borrowTimeoutMs);
-  });
-  try {
-    return await Promise.race([connecting, timeout]);
-  } finally {
-    clearTimeout(timer);
-  }
-};
 
 /** How many connections of a pool are in which state, and how many callers wait for one. */
 interface PoolUsage {
@@ -84,14 +58,16 @@ export class ConnectionPool {
    */
   private readonly strays = new WeakMap<PoolConnection, number>();
   private readonly backoff = new LimitBackoff();
+  private readonly queue: ConnectionQueue;
   private gate: ServerGate | null = null;
   private inUse = 0;
-  private waiting = 0;
 
   constructor(
     private readonly dataSource: DataSource,
     private readonly liveness: LivenessProbe,
-  ) {}
+  ) {
+    this.queue = new ConnectionQueue(dataSource);
+  }
 
   /** Restricts writes to connections that lead to the database server which the gate allows. */
   guardWith(gate: ServerGate): void {
@@ -100,6 +76,7 @@ export class ConnectionPool {
       for (const connection of this.known) resetSocket(connection);
       // Each server counts the use of an account by itself.
       this.backoff.end();
+      this.queue.endBackoff();
     });
   }
 
@@ -109,7 +86,7 @@ export class ConnectionPool {
   }
 
   get usage(): PoolUsage {
-    return { inUse: this.inUse, idle: Math.max(0, this.known.size - this.inUse), waiting: this.waiting };
+    return { inUse: this.inUse, idle: Math.max(0, this.known.size - this.inUse), waiting: this.queue.length };
   }
 
   /**
@@ -166,29 +143,11 @@ export class ConnectionPool {
   }
 
   private async connect(): Promise<PoolConnection> {
-    this.waiting += 1;
     try {
-      return await this.connectWithinLimits();
+      return await this.queue.take();
     } catch (error) {
       if (hasTimedOut(error)) this.liveness.circuitBreaker.trip();
       throw error;
-    } finally {
-      this.waiting -= 1;
-    }
-  }
-
-  /** Gets a connection. If the server refuses new connections because of a limit, waits for an open one to be free. */
-  private async connectWithinLimits(): Promise<PoolConnection> {
-    for (const untilMs = performance.now() + borrowTimeoutMs; ;) {
-      try {
-        return await connectInTime(this.dataSource);
-      } catch (error) {
-        if (!isConnectionLimit(error) || this.known.size === 0 || performance.now() > untilMs) throw error;
-        // Room for a connection can come at any moment, but an hourly limit lasts.
-        const retryAtMs = performance.now() + (hourlyLimitOf(error) === null ? 0 : limitTrialMs);
-        do await pause(limitDelayMs);
-        while (this.usage.idle === 0 && performance.now() < retryAtMs);
-      }
     }
   }
 
@@ -219,7 +178,10 @@ export class ConnectionPool {
   private async prepare(connection: PoolConnection, session: PipelinedSession): Promise<void> {
     if (this.known.has(connection)) return;
     this.known.add(connection);
-    socketOf(connection)?.once('close', () => this.known.delete(connection));
+    socketOf(connection)?.once('close', () => {
+      this.known.delete(connection);
+      this.queue.serve();
+    });
     const query = (statement: string): Promise<unknown> => session.send(statement, []);
     sessionIds.set(connection, await prepareSession(query, serverTypeOf(this.dataSource)));
   }

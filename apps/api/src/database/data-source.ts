@@ -24,7 +24,7 @@ import {
 import type { Migration } from './migrations/index.js';
 import type { Sql } from './pipelined-session.js';
 import { statementText } from './statement-text.js';
-import driver, { type Connection as DriverConnection } from 'mysql2';
+import driver, { type Connection as DriverConnection, type Pool, type PoolOptions } from 'mysql2';
 
 export type { DatabaseServer };
 
@@ -89,14 +89,24 @@ const withoutTls = <Server extends DatabaseServer>(server: Server): Server => ({
   tls: { mode: 'off' },
 });
 
+/**
+ * The listener for errors between statements or during the close. If a connection breaks, its next statement fails. The
+ * driver itself listens only for the first error, so a second would end the process.
+ */
+const ignoreError = (): void => undefined;
+
+const createPool = (options: PoolOptions): Pool =>
+  driver.createPool(options).on('connection', (connection) => connection.on('error', ignoreError));
+
 const connect = async (server: DatabaseServer, connectTimeout: number): Promise<Connection> => {
   try {
-    return await createConnection({
+    const connection = await createConnection({
       ...connectionOptionsOf(server),
       stream: socketOpenerOf(server),
       ...authenticationOf(server),
       connectTimeout,
     });
+    return connection.on('error', ignoreError);
   } catch (error) {
     if (offersNoTls(error) && tlsOf(server).mode === 'preferred')
       return await connect(withoutTls(server), connectTimeout);
@@ -147,8 +157,6 @@ export const withPlainConnection = async <Result>(
   work: (rows: Sql['rows']) => Promise<Result>,
 ): Promise<Result> => {
   const connection = await connect(server, timeoutMs);
-  // Ignore errors between statements or during the close. If the connection breaks, the next statement fails.
-  connection.on('error', () => undefined);
   try {
     const rows = async <Row>(sql: string, values: readonly unknown[] = []): Promise<Row[]> =>
       (await connection.query({ sql, timeout: timeoutMs }, [...values]))[0] as Row[];
@@ -227,7 +235,7 @@ export const dataSourceOptions = (
   serverType: { kind, isClustered },
   server,
   // Pass the driver explicitly. TypeORM would load it by package name, which fails in a bundle.
-  driver,
+  driver: { createPool },
   ...credentialsOf(server),
   poolSize,
   timezone: 'Z',
@@ -245,6 +253,8 @@ export const dataSourceOptions = (
   extra: {
     maxIdle: Math.max(1, poolSize - 1),
     idleTimeout: idleTimeoutMs,
+    // Else the server counts and logs each idle connection that the pool closes as aborted.
+    gracefulEnd: true,
     stream: socketOpenerOf(server),
     ...authenticationOf(server),
     // Else the driver captures the stack of every query.

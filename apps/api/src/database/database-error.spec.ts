@@ -78,6 +78,12 @@ describe('troubleOf', () => {
     expect(errorKindOf(aServerError(errno))).toBe(trouble);
   });
 
+  it('sorts an error of TLS as a lost connection only if it ends a statement', () => {
+    const error = aDriverError('ERR_SSL_WRONG_VERSION_NUMBER');
+    expect(errorKindOf(new QueryFailedError('SELECT 1', [], error))).toBe('connection-lost');
+    expect(errorKindOf(error)).toBe('other');
+  });
+
   it.each<[string, DatabaseErrorKind]>([
     ['PROTOCOL_CONNECTION_LOST', 'connection-lost'],
     ['ECONNRESET', 'connection-lost'],

@@ -78,8 +78,10 @@ const deadlocks = [1213, 1020, 3101, 1206];
 /** The statement was killed, or exceeded the server's time limit. */
 const interruptions = [1028, 1317, 1969, 3024];
 const lostConnections = [1053, 1077, 1079, 1152, 1156, 1158, 1159, 1160, 1161, 1184, 3169, 4031];
-/** The server is too busy, or has no memory or thread for a connection, or is not in service. */
-const busyServers = [1037, 1040, 1041, 1047, 1135, 1203, 1226, 1637, 3032, 3168];
+/** The server or the account has too many connections, or the server has no thread for another. */
+const connectionLimits = [1040, 1135, 1203, 1226];
+/** The server is too busy, or has no memory for a connection, or is not in service. */
+const busyServers = [...connectionLimits, 1037, 1041, 1047, 1637, 3032, 3168];
 /**
  * The server does not accept this user, host or database. A running replica treats these errors as transient, because
  * somebody is probably changing the account. A starting replica fails at once. 3159 means that the server accepts only
@@ -141,11 +143,20 @@ const unreachableCodes = [
   'MYSQL_CLEAR_PASSWORD_NOT_ENABLED',
 ];
 
+const lostConnectionCodes = [
+  'ECONNRESET',
+  'ENETRESET',
+  'EPIPE',
+  'PROTOCOL_CONNECTION_LOST',
+  // The driver closes a connection after a packet that it cannot read.
+  'PROTOCOL_PACKET_OVERRUN',
+  'HANDSHAKE_UNKNOWN_ERROR',
+  // It also does so if the server refuses the SELECT that the driver sends by itself after SET NAMES.
+  'CLIENT_CHARSET_UNKNOWN',
+];
+
 const kindByCode: ReadonlyMap<unknown, DatabaseErrorKind> = new Map([
-  ...all(
-    ['PROTOCOL_CONNECTION_LOST', 'PROTOCOL_PACKETS_OUT_OF_ORDER', 'ECONNRESET', 'ENETRESET', 'EPIPE'],
-    'connection-lost',
-  ),
+  ...all(lostConnectionCodes, 'connection-lost'),
   ...all(unreachableCodes, 'unreachable'),
 ]);
 
@@ -179,6 +190,10 @@ const isOtherOption = (error: unknown): boolean =>
 const isInterruptedUpdate = (error: unknown): boolean =>
   errorNumberOf(error) === 1105 && /multi-table update/i.test(driverMessageOf(error));
 
+/** TLS has failed on a connection that worked. While a connection is made, the same codes can mean wrong settings. */
+const isBrokenTls = (error: unknown): boolean =>
+  error instanceof QueryFailedError && String(driverPropertyOf(error, 'code')).startsWith('ERR_SSL_');
+
 /** With innodb_read_only, some statements fail with a general error that contains the storage engine's error 165. */
 const isReadOnlyEngine = (error: unknown): boolean =>
   [1005, 1015, 1030].some((number) => number === errorNumberOf(error)) &&
@@ -209,7 +224,8 @@ export const errorKindOf = (error: unknown): DatabaseErrorKind => {
   if (error instanceof ServerReadOnly || isReadOnlyEngine(error) || isFenced(error)) return 'read-only';
   // The connection still serves reads, so it stays open.
   if (hourlyLimitOf(error) === 'updates') return 'cannot-write';
-  if (error instanceof ConnectionSilent || error instanceof UserReplaced) return 'connection-lost';
+  if (error instanceof ConnectionSilent || error instanceof UserReplaced || isBrokenTls(error))
+    return 'connection-lost';
   if (error instanceof UnsuitableServer || isOtherOption(error)) return 'refused';
   if (isInterruptedUpdate(error)) return 'interrupted';
   const kind =
@@ -264,9 +280,9 @@ export const adviceOnAccountLimit = (error: unknown): string | null => {
   return error instanceof Error && error.cause !== undefined ? adviceOnAccountLimit(error.cause) : null;
 };
 
-/** Whether a connection was refused because the database account has reached a limit on its connections. */
+/** Whether a connection was refused because the server or the account has too many. */
 export const isConnectionLimit = (error: unknown): boolean =>
-  errorNumberOf(error) === 1203 || errorNumberOf(error) === 1226;
+  connectionLimits.some((number) => number === errorNumberOf(error));
 
 /** Whether the server does not accept the user of DATABASE_URL. */
 export const isConnectionRefused = (error: unknown): boolean =>

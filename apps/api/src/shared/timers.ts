@@ -18,6 +18,11 @@ export const times = {
    * suspended process does not mistake its own pause for a stalled database.
    */
   commitCheckMs: 500,
+  /**
+   * How long a pool waits after the server has refused it for too many connections. Both pools together must stay below
+   * 50 refusals per second, including the attempts that were under way at the first refusal.
+   */
+  connectionBackoffMs: 100,
   /** How long a keepalive keeps retrying locked leases. */
   lockedLeaseMs: 6_000,
   /** A keepalive that has extended other leases gives up sooner, because the worker must learn of those extensions. */

@@ -1,0 +1,191 @@
+// @nightly It starts a database server of its own, and waits for idle connections to close.
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer } from 'node:net';
+import { afterEach, describe, expect, it } from '@jest/globals';
+import { DatabaseServer } from '@spool/test-bed/database-server.js';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { forAllTests, freshName } from '@spool/test-bed/support/spool.js';
+import { neverMs, setUpTimers } from '@spool/test-bed/support/timers.js';
+import type { PoolConnection } from 'mysql2';
+import { createConnection, type RowDataPacket } from 'mysql2/promise';
+import { connectDataSource, openConnection } from '../../../src/database/data-source.js';
+import { Database } from '../../../src/database/database.js';
+import { throughRewritingProxy } from '../../support/rewriting-proxy.js';
+
+const server = forAllTests(
+  () => DatabaseServer.start(),
+  (started) => started.close(),
+);
+const root = forAllTests(
+  () => createConnection(server().url),
+  async (connection) => connection.destroy(),
+);
+const timers = setUpTimers();
+
+const cleanUps: (() => unknown)[] = [];
+afterEach(async () => {
+  for (const cleanUp of cleanUps.splice(0).toReversed()) await cleanUp();
+});
+
+const open = async (url: string, poolSize = 10): Promise<Database> => {
+  const dataSource = await connectDataSource({ url, poolSize });
+  cleanUps.push(() => dataSource.destroy());
+  return new Database(dataSource);
+};
+
+const select = (database: Database, value = '1') =>
+  database.read((sql) => sql.rows(`SELECT ${value} AS value`));
+
+const statusOf = async (name: string): Promise<number> => {
+  const [[row]] = await root().query<RowDataPacket[]>('SHOW GLOBAL STATUS LIKE ?', [name]);
+  return Number(row?.['Value']);
+};
+
+/** A proxy that counts connections. `damage` may change the bytes that the server sends. */
+const startProxy = async (url: string, damage: (bytes: Buffer) => void = () => undefined) => {
+  const counts = { opened: 0, closed: 0 };
+  const { hostname: host, port } = new URL(url);
+  const proxy = createServer({ noDelay: true }, (client) => {
+    counts.opened += 1;
+    const toServer = connect({ host, port: Number(port), noDelay: true });
+    toServer.on('data', damage).on('error', () => client.destroy());
+    client.on('error', () => toServer.destroy()).once('close', () => (counts.closed += 1));
+    client.pipe(toServer).pipe(client);
+  }).listen(0, '127.0.0.1');
+  await once(proxy, 'listening');
+  cleanUps.push(() => proxy.close());
+  const proxied = Object.assign(new URL(url), { port: (proxy.address() as AddressInfo).port });
+  return { url: proxied.href, counts };
+};
+
+/** Each leaves no room for another connection of the user, and returns the function that makes room again. */
+const limits = {
+  MAX_USER_CONNECTIONS: async (user: string) => {
+    const other = await createConnection(urlOf(user));
+    cleanUps.push(() => other.destroy());
+    await root().query(`ALTER USER ${user} WITH MAX_USER_CONNECTIONS 1`);
+    return () => root().query(`ALTER USER ${user} WITH MAX_USER_CONNECTIONS 100`);
+  },
+  max_connections: async () => {
+    const lift = () => root().query('SET GLOBAL max_connections = 151');
+    cleanUps.push(lift);
+    const others = await Promise.all(Array.from({ length: 10 }, () => createConnection(server().url)));
+    cleanUps.push(() => Promise.all(others.map((other) => other.end())));
+    await root().query('SET GLOBAL max_connections = 10');
+    return lift;
+  },
+};
+
+const urlOf = (username: string): string =>
+  Object.assign(new URL(server().url), { username, password: 'secret' }).href;
+
+describe.each(Object.entries(limits))('A pool at the limit of %s', (_, impose) => {
+  /** A pool with one open connection, which may open no other. */
+  const setUp = async (poolSize = 10) => {
+    const user = freshName('limited').replace('-', '_');
+    // The server counts the connections of a user only while the user has a limit.
+    await root().query(`CREATE USER ${user} IDENTIFIED BY 'secret' WITH MAX_USER_CONNECTIONS 100`);
+    await root().query(`GRANT ALL ON ${new URL(server().url).pathname.slice(1)}.* TO ${user}`);
+    const { url, counts } = await startProxy(urlOf(user));
+    const database = await open(url, poolSize);
+    await select(database);
+    const lift = await impose(user);
+    const before = counts.opened;
+    return { database, lift, attempts: () => counts.opened - before };
+  };
+
+  it.each([
+    [10, 9],
+    [100, 16],
+  ])('of size %i serves 200 callers over its open connection after %i refusals', async (size, refusals) => {
+    timers.set({ connectionBackoffMs: neverMs });
+    const { database, attempts } = await setUp(size);
+    const reads = Array.from({ length: 200 }, () => select(database, 'SLEEP(0.002)'));
+    expect(await Promise.all(reads)).toHaveLength(200);
+    expect(attempts()).toBe(refusals);
+  });
+
+  it('opens connections again once there is room, while its open one is still busy', async () => {
+    const { database, lift, attempts } = await setUp();
+    await database.pool.use(async () => {
+      const reads = Promise.all(Array.from({ length: 40 }, () => select(database)));
+      await until('attempts after a backoff', () => attempts() > 10);
+      await lift();
+      expect(await reads).toHaveLength(40);
+    });
+  });
+
+  it('gives all callers the same refusal if it has no open connection, and recovers', async () => {
+    const { database, lift, attempts } = await setUp();
+    await database.pool.use(async (connection) => connection.discard());
+    const ends = await Promise.allSettled(Array.from({ length: 200 }, () => select(database)));
+    for (const end of ends) expect(end).toMatchObject({ reason: { code: 'unavailable' } });
+    expect(attempts()).toBeLessThan(50);
+    await lift();
+    expect(await select(database)).toHaveLength(1);
+  });
+});
+
+describe('The driver', () => {
+  it('closes an idle connection so that the server does not count it as aborted', async () => {
+    const { url, counts } = await startProxy(server().url);
+    const database = await open(url, 2);
+    await until('the first connection has closed', () => counts.closed === 1);
+    const aborted = await statusOf('Aborted_clients');
+    await Promise.all([select(database), select(database)]);
+    await until('the spare connection has closed', () => counts.closed === 2);
+    expect(await statusOf('Aborted_clients')).toBe(aborted);
+  });
+
+  it('is given another connection if its own question for the character set is refused', async () => {
+    // The driver asks only if the server does not report the change, as some proxies do not.
+    await root().query("SET GLOBAL session_track_system_variables = ''");
+    let refusals = 0;
+    const refuse = (statement: string): string => {
+      if (refusals === 0 || !statement.endsWith('SELECT @@character_set_client')) return statement;
+      refusals -= 1;
+      return `${statement}_unknown`;
+    };
+    await throughRewritingProxy(
+      server().url,
+      () => refuse,
+      async (url) => {
+        const database = await open(url);
+        refusals = 1;
+        expect(await select(database)).toHaveLength(1);
+        expect(refusals).toBe(0);
+      },
+    );
+  });
+
+  it.each<[string, (bytes: Buffer) => number]>([
+    // The byte before a value is its length.
+    ['a row', (bytes) => bytes.indexOf('intact') - 1],
+    // The byte after the header says that the sign-in has succeeded.
+    ['the end of the sign-in', (bytes) => (bytes[3] === 2 ? 4 : -1)],
+  ])('is given another connection if %s arrives damaged', async (_, findByte) => {
+    let damages = 0;
+    const { url } = await startProxy(server().url, (bytes) => {
+      if (damages === 0 || findByte(bytes) < 0) return;
+      damages -= 1;
+      bytes[findByte(bytes)] = 200;
+    });
+    const database = await open(url);
+    await database.pool.use(async (connection) => connection.discard());
+    damages = 1;
+    expect(await select(database, "'intact'")).toEqual([{ value: 'intact' }]);
+    expect(damages).toBe(0);
+  });
+
+  it('may report several errors of one connection without ending the process', async () => {
+    const { dataSource } = await open(server().url);
+    const pooled = (await dataSource.driver.obtainMasterConnection()) as PoolConnection;
+    const plain = await openConnection({ url: server().url });
+    cleanUps.push(() => plain.destroy());
+    cleanUps.push(() => pooled.destroy());
+    // The connection of the promise API passes on the events of the one that it wraps.
+    for (const connection of [pooled, Reflect.get(plain, 'connection') as PoolConnection])
+      for (const error of ['timed out', 'bad TLS record'])
+        expect(connection.emit('error', new Error(error))).toBe(true);
+  });
+});
