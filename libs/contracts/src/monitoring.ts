@@ -65,6 +65,10 @@ export const healthProblem = z.object({
     .boolean()
     .optional()
     .describe('True if Spool counted only some of the waiting tasks, so that their number is a lower bound.'),
+  isEstimate: z
+    .boolean()
+    .optional()
+    .describe('True if Spool estimated the size of the backlog from a sample.'),
   blockedBy: z
     .string()
     .optional()

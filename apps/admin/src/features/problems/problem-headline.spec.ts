@@ -21,8 +21,13 @@ it.each([
     { kind: 'falling-behind', numbers: { backlog: 41, keyBacklog: 30 }, limitKey: 'acme' },
   ],
   [
-    'Tasks start late: 90,000 tasks wait, many with the key acme',
-    { kind: 'long-wait', numbers: { backlog: 90_000, keyBacklog: 5_000 }, limitKey: 'acme' },
+    'Tasks start late: about 90,000 tasks wait, many with the key acme',
+    {
+      kind: 'long-wait',
+      numbers: { backlog: 90_000, keyBacklog: 5_000 },
+      limitKey: 'acme',
+      isEstimate: true,
+    },
   ],
   [
     'An operation has stopped: 8 left',

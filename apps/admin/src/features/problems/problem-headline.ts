@@ -21,7 +21,7 @@ const backlogText = (...[n, problem]: Parameters<Writer>): string => {
     problem.limitKey === undefined
       ? ''
       : `, ${n('backlog') === 1 ? '' : `${share} `}with the key ${problem.limitKey}`;
-  return `${atLeast(problem)}${waiting(n('backlog'))}${key}`;
+  return `${problem.isEstimate === true ? 'about ' : atLeast(problem)}${waiting(n('backlog'))}${key}`;
 };
 
 const writers: Readonly<Record<HealthProblemKind, Writer>> = {

@@ -4,7 +4,7 @@ import { longWaitMs } from '@spool/thread-engine';
 import { minuteMs } from '../../shared/time.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { flowMs } from '../../store/monitoring/queue-flows.js';
-import { lateMs } from '../../store/monitoring/stalled-threads.js';
+import { isCrowded, lateMs } from '../../store/monitoring/stalled-threads.js';
 import { type Backlog, backlogsOf, largestKeyOf } from './backlogs.js';
 import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf } from './check-parts.js';
 import { counted, formatCount, inWords } from './problem-words.js';
@@ -68,8 +68,9 @@ const numbersOf = (backlog: Backlog): Record<string, number> => {
 };
 
 const drainText = (backlog: Backlog): string => {
-  const { queue, count, isAtLeast } = backlog;
-  const waiting = `${isAtLeast ? 'At least ' : ''}${counted(count, 'task waits', 'tasks wait')}`;
+  const { queue, count } = backlog;
+  const { isAtLeast = false, isEstimate = false } = backlog.accuracy;
+  const waiting = `${isAtLeast ? 'At least ' : ''}${isEstimate ? 'An estimated ' : ''}${counted(count, 'task waits', 'tasks wait')}`;
   return queue.flow.finished === 0
     ? `${waiting}, and no task has ended recently.`
     : `${waiting}. At this rate, the backlog takes ${isAtLeast ? 'at least ' : ''}${inWords(drainMsOf(backlog))}.`;
@@ -80,20 +81,22 @@ const ofBacklog = (
   backlog: Backlog,
   given: Pick<HealthProblem, 'kind' | 'since' | 'message'>,
 ): HealthProblem => {
-  const { queue, count, waitMs, isAtLeast } = backlog;
+  const { queue, count, waitMs, accuracy } = backlog;
   const problem = ofQueue(queue, {
     ...given,
     severity: waitMs >= criticalWaitMs ? 'critical' : 'warning',
     message: `${given.message} ${drainText(backlog)}`,
     numbers: numbersOf(backlog),
-    ...(isAtLeast ? { isAtLeast } : {}),
+    ...accuracy,
   });
   const key = largestKeyOf(backlog);
   if (key === null) return problem;
   // The keys are counted a moment after the backlog, which may have grown since.
   const keyBacklog = Math.min(count, key.count);
   const among =
-    queue.readyKeys?.isWhole === true ? 'the tasks' : `the ${formatCount(key.checked)} that Spool checked`;
+    queue.readyKeys?.isWhole === true && !isCrowded(queue)
+      ? 'the tasks'
+      : `the ${formatCount(key.checked)} that Spool checked`;
   return {
     ...problem,
     message: `${problem.message} Key ${key.limitKey} has ${formatCount(keyBacklog)} of ${among}.`,
@@ -131,7 +134,7 @@ export const findLongWaits: Check = (facts) =>
 
 export const findLockedLimits: Check = (facts) =>
   backlogsOf(facts).flatMap((backlog) => {
-    const { queue, isAtLeast } = backlog;
+    const { queue, accuracy } = backlog;
     if (queue.limitsLockedMs === undefined) return [];
     return ofQueue(queue, {
       kind: 'long-wait',
@@ -141,6 +144,6 @@ export const findLockedLimits: Check = (facts) =>
         `${queue.name} hands out no task, because one transaction has kept its limits locked for at least ` +
         `${inWords(queue.limitsLockedMs)}. A replica is probably frozen or cut off from the database.`,
       numbers: { lockedMs: queue.limitsLockedMs, ...numbersOf(backlog) },
-      ...(isAtLeast ? { isAtLeast } : {}),
+      ...accuracy,
     });
   });

@@ -2,6 +2,7 @@
  * A queue's backlog is the tasks that wait only for that queue: its ready tasks, and the due tasks behind its ready or
  * running tasks. Tasks behind a hold, a retry, an override or a task of another queue have problems of their own.
  */
+import type { HealthProblem } from '@spool/contracts';
 import { groupBy } from '../../shared/collections.js';
 import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { type Blocker, isCrowded, type StalledThread } from '../../store/monitoring/stalled-threads.js';
@@ -10,7 +11,8 @@ import { sumOf } from './check-parts.js';
 export interface Backlog {
   readonly queue: QueueFacts;
   readonly count: number;
-  readonly isAtLeast: boolean;
+  /** Says how `count` is inexact, in the fields of a problem. Empty if it is exact. */
+  readonly accuracy: Pick<HealthProblem, 'isAtLeast' | 'isEstimate'>;
   /** The longest wait among the tasks that still wait. Tasks that have started say nothing about the present. */
   readonly waitMs: number;
   /** The threads in which tasks of the backlog wait. */
@@ -25,6 +27,20 @@ const otherCauses = new Set<Blocker['state']>(['held', 'not-due', 'overridden', 
 export const waitMsOf = ({ blocker, dueAtMs }: StalledThread, nowMs: number): number =>
   (blocker.state === 'running' ? blocker.atMs : nowMs) - dueAtMs;
 
+/** The size of a backlog. In a crowded queue, the tasks that were read are the least that it can be. */
+const sizeOf = (
+  queue: QueueFacts,
+  threads: readonly StalledThread[],
+): Pick<Backlog, 'count' | 'accuracy'> => {
+  const { ready, waiting } = queue.tasks;
+  const read = sumOf(threads, (thread) => thread.waiting);
+  if (!isCrowded(queue)) return { count: ready + read, accuracy: {} };
+  const estimated = Math.min(waiting, Math.round(sumOf(threads, ({ estimate = 0 }) => estimate)));
+  return estimated > read
+    ? { count: ready + estimated, accuracy: { isEstimate: true } }
+    : { count: ready + read, accuracy: { isAtLeast: true } };
+};
+
 /** The backlog of each queue. */
 export const backlogsOf = ({ queues, stalls, nowMs }: ProblemFacts): Backlog[] => {
   const byQueue = groupBy(stalls, ({ queueId }) => queueId);
@@ -35,8 +51,7 @@ export const backlogsOf = ({ queues, stalls, nowMs }: ProblemFacts): Backlog[] =
     );
     return {
       queue,
-      count: queue.tasks.ready + sumOf(threads, ({ waiting }) => waiting),
-      isAtLeast: isCrowded(queue),
+      ...sizeOf(queue, threads),
       waitMs: Math.max(queue.oldestReadyAgeMs, ...threads.map((stall) => waitMsOf(stall, nowMs))),
       threads,
       waitsElsewhereMs: all

@@ -67,10 +67,10 @@ export class WaitingWalk {
 
   /**
    * Reads the next page of waiting tasks, and rechecks the tasks passed to {@link watch}. Returns those that have
-   * waited since earlier than `before`, and so may be stalled.
+   * waited since earlier than `before`, and so may be stalled. A `part` below 1 shortens the page.
    */
-  async next(sql: Sql, queueIds: readonly number[], before: Date): Promise<MemberRow[]> {
-    const limit = Math.ceil(this.tasksPerRead / queueIds.length);
+  async next(sql: Sql, queueIds: readonly number[], before: Date, part = 1): Promise<MemberRow[]> {
+    const limit = Math.ceil((this.tasksPerRead * part) / queueIds.length);
     const ofEach = (...rest: unknown[]): unknown[][] =>
       queueIds.map((id) => [id, ...idsAfter(this.ends.get(id)), ...rest]);
     const [ends, found, watched] = await Promise.all([

@@ -8,6 +8,7 @@ import type { QueueNumbers } from './installation-numbers.js';
 import type { LeaseFacts } from './long-leases.js';
 import { memberColumns, type MemberRow, type WaitingWalk } from './overdue-members.js';
 import { type KeyRestriction, readRestrictionsOfTasks } from './overridden-tasks.js';
+import { type SampledMember, sampleWaiting } from './waiting-sample.js';
 import type { QueueRecord } from '../queues/queues.js';
 import { fromFirstReady, inMainLane } from '../claim/ready-index.js';
 import { textOrNull } from '../sql/column-values.js';
@@ -45,7 +46,10 @@ export interface StalledThread {
   readonly taskId: string;
   /** When the task became due, but not earlier than its enqueue. */
   readonly dueAtMs: number;
+  /** The number of waiting tasks that were read. */
   readonly waiting: number;
+  /** How many of the queue's tasks the thread stands for in a sample. Only sums over many threads mean something. */
+  readonly estimate?: number;
   /** The limit key of each waiting task that has one. */
   readonly limitKeys: readonly string[];
   readonly blocker: Blocker;
@@ -68,14 +72,16 @@ interface Known {
 
 /**
  * Read limits: waiting tasks per queue, stuck threads per cause (such as holds or long leases), tasks per thread, and
- * running threads per queue.
+ * running or ready threads per queue.
  */
 const most = { waiting: 1_000, threads: 50, members: 50, running: 10 } as const;
 /**
- * How many waiting tasks to sample in total from crowded queues, which have more than `most.waiting` of them.
- * `WaitingWalk` finds the stalls outside the sample, by paging through those queues over successive reads.
+ * How many of their first waiting tasks to read in total from crowded queues, which have more than `most.waiting`.
+ * `WaitingWalk` finds the other stalls, by paging through those queues over successive reads.
  */
-const crowdedSample = 3_000;
+const crowdedFirst = 3_000;
+/** The part of its page that the walk reads beside a sample, so that both together cost no more than a whole page. */
+const walkBesideSample = 0.25;
 const keysAtOnce = 1_000;
 
 const selectWaiting = `(
@@ -120,7 +126,7 @@ interface FrontRow extends KeyRow {
 
 const keyOf = (row: KeyRow): string => row.thread_key.toString('hex');
 
-/** Whether a queue has more waiting tasks than one read covers. Counts of those tasks are then lower bounds. */
+/** Whether a queue has more waiting tasks than one read covers. Counts of those tasks are then not exact. */
 export const isCrowded = ({ tasks }: Pick<Queue, 'tasks'>): boolean =>
   tasks.waiting > 0 && tasks.waiting + tasks.in_progress > most.waiting;
 
@@ -137,8 +143,8 @@ const readLikelyLate = async (
     sql,
     selectReadyThreads,
     queues
-      .filter(({ oldestReadyAgeMs }) => oldestReadyAgeMs > longWaitMs)
-      .map(({ id }) => [id, most.waiting]),
+      .filter((queue) => queue.oldestReadyAgeMs > longWaitMs || (isCrowded(queue) && queue.tasks.ready > 0))
+      .map(({ id, oldestReadyAgeMs }) => [id, oldestReadyAgeMs > longWaitMs ? most.waiting : most.running]),
   );
   const running = await selectEach<KeyRow>(
     sql,
@@ -157,33 +163,39 @@ const readLikelyLate = async (
 };
 
 /** Finds the due members of late queues that are not eligible, longest wait first. This includes running members. */
-const readOverdue = async (sql: Sql, known: Known, walk: WaitingWalk): Promise<MemberRow[]> => {
+const readOverdue = async (sql: Sql, known: Known, walk: WaitingWalk): Promise<SampledMember[]> => {
+  const lateBefore = new Date(known.nowMs - lateMs);
   const before = new Date(known.nowMs - longWaitMs);
   const waiting = known.queues.filter(({ tasks }) => tasks.waiting > 0);
   const crowded = waiting.filter(isCrowded);
-  const share = Math.min(most.waiting, Math.ceil(crowdedSample / crowded.length));
+  const share = Math.min(most.waiting, Math.ceil(crowdedFirst / crowded.length));
   const first = await selectEach<MemberRow>(
     sql,
     selectWaiting,
     waiting.map((queue) => [queue.id, isCrowded(queue) ? share : most.waiting, new Date(known.nowMs)]),
   );
-  const walked = await walk.next(
-    sql,
-    crowded.map(({ id }) => id),
-    before,
-  );
   const likelyLate = crowded.length > 0 ? await readLikelyLate(sql, known, before) : [];
   const further = await selectEach<MemberRow>(
     sql,
     selectMembers,
-    keyValues(likelyLate).map((key) => [key, before, before]),
+    keyValues(likelyLate).map((key) => [key, lateBefore, lateBefore]),
   );
-  const due = [...indexBy([...first, ...walked, ...further], ({ id }) => id).values()];
   const lateIds = new Set([
-    ...due.filter(({ since }) => known.nowMs - since.getTime() >= lateMs).map((row) => row.queue_id),
+    ...[...first, ...further].filter(({ since }) => since <= lateBefore).map((row) => row.queue_id),
     ...waiting.filter(({ oldestReadyAgeMs }) => oldestReadyAgeMs >= lateMs).map(({ id }) => id),
   ]);
-  return due
+  // A queue without a ready or running task has no backlog to measure.
+  const measured = crowded.filter(({ id, tasks }) => lateIds.has(id) && tasks.ready + tasks.in_progress > 0);
+  const sampled = await sampleWaiting(sql, measured, known.nowMs);
+  const walked = await walk.next(
+    sql,
+    crowded.map(({ id }) => id),
+    before,
+    measured.length > 0 ? walkBesideSample : 1,
+  );
+  for (const row of walked) lateIds.add(row.queue_id);
+  // The sample comes last, so that a task that was read twice keeps its weight.
+  return [...indexBy([...first, ...walked, ...further, ...sampled], ({ id }) => id).values()]
     .filter((row) => lateIds.has(row.queue_id))
     .sort((left, right) => left.since.getTime() - right.since.getTime());
 };
@@ -264,7 +276,17 @@ export const readStalledThreads = async (
       if (first === undefined || blocker === null) return [];
       const dueAtMs = first.since.getTime();
       const limitKeys = ofQueue.flatMap((member) => textOrNull(member.limit_key) ?? []);
-      return { queueId, thread, taskId: first.id, dueAtMs, waiting: ofQueue.length, limitKeys, blocker };
+      const estimate = ofQueue.reduce((sum, { weight = 0 }) => sum + weight, 0);
+      return {
+        queueId,
+        thread,
+        taskId: first.id,
+        dueAtMs,
+        waiting: ofQueue.length,
+        estimate,
+        limitKeys,
+        blocker,
+      };
     });
   });
   walk.watch(longestOfEachCause(stalls));

@@ -94,15 +94,57 @@ describe('A backlog', () => {
     },
   );
 
-  it('is found in a running thread behind over 1,000 future tasks, as a lower bound', async () => {
+  it('is found in a running thread behind over 1,000 future tasks', async () => {
     const queue = await here.makeQueue();
     for (const count of [600, 500]) await enqueueOld(queue, count, -60, { threadId: queue });
     await enqueueOld(queue, 100, 6, { threadId: freshName('hot') });
     await here.takeOne(queue);
     expect(await problemsOf(queue)).toMatchObject([
-      { kind: 'falling-behind', isAtLeast: true, message: expect.stringContaining('At least 49 tasks wait') },
+      { kind: 'falling-behind', isAtLeast: true, message: expect.stringContaining('At least 99 tasks wait') },
     ]);
   });
+
+  const fill = async (queue: string, count: number, threads: number, taskAt: (at: number) => object) => {
+    const prefix = freshName('thread');
+    const tasks = Array.from({ length: count }, (_, at) => ({
+      threadId: `${prefix}-${at % threads}`,
+      ...taskAt(at),
+    }));
+    for (let from = 0; from < count; from += 1_000)
+      await here.enqueueBatch(queue, tasks.slice(from, from + 1_000));
+  };
+  const late = () => ({ scheduledAt: ago(1.2) });
+  const stopped = (how: object) => async (queue: string) => {
+    await fill(queue, 4_000, 10, late);
+    await fail(queue, 10, how);
+  };
+
+  it.each<[string, number, (queue: string) => Promise<unknown>]>([
+    ['nothing else', 40, () => Promise.resolve()],
+    ['reminders', 40, (queue) => fill(queue, 6_000, 20, () => ({ scheduledAt: ago(-43_200), priority: 0 }))],
+    ['held threads', 1_000, stopped({ retryable: false })],
+    ['retries', 1, stopped({ retryAfterMs: hourMs })],
+    [
+      'a paused key',
+      40,
+      async (queue) => {
+        await pauseKey(queue, 'paused');
+        await fill(queue, 4_000, 10, () => ({ ...late(), limitKey: 'paused' }));
+      },
+    ],
+  ])(
+    'of 5,000 tasks is estimated after a minute, beside %s, in %i threads',
+    async (_, threads, addOthers) => {
+      const queue = await here.makeQueue({ onDeath: 'hold', retryOrder: 'block' });
+      await addOthers(queue);
+      await fill(queue, 5_000, threads, (at) => ({ ...late(), priority: 3 + (at % 3) }));
+      await backdateEnqueues(spool, queue);
+      await here.takeOne(queue);
+      const problem = (await problemsOf(queue)).find(({ kind }) => kind === 'falling-behind');
+      expect(problem).toMatchObject({ isEstimate: true, message: expect.stringContaining('An estimated') });
+      expect(Math.abs((problem?.numbers.backlog ?? 0) - 5_000)).toBeLessThan(500);
+    },
+  );
 });
 
 it('A stopped operation is no problem of a queue in which it has nothing left', async () => {

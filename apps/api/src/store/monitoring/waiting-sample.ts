@@ -1,0 +1,54 @@
+/**
+ * Samples the waiting tasks of large queues. The first tasks of a queue would be a poor sample, because reminders and
+ * held tasks collect there, and they all have one priority.
+ */
+import type { Sql } from '../../database/pipelined-session.js';
+import { inMainLane } from '../claim/ready-index.js';
+import { selectEach } from '../sql/statements.js';
+import type { QueueNumbers } from './installation-numbers.js';
+import { memberColumns, type MemberRow } from './overdue-members.js';
+
+export interface SampledMember extends MemberRow {
+  /** How many tasks this task stands for. Absent if it is not part of a sample. */
+  readonly weight?: number;
+}
+
+/** The size of the sample, which the queues share. */
+const sampleSize = 3_000;
+/** The most index entries to pass for each task of the sample. In a longer queue, the sample ends before the queue. */
+const longestStep = 80;
+
+/**
+ * Two Fibonacci numbers, whose ratio spreads the chosen ids evenly. Every nth id could fall in step with a producer
+ * that serves its threads in turn.
+ */
+const [factor, modulus] = [317_811, 514_229];
+
+/** The database tests the id in the index, and reads only the rows that it has chosen. */
+const selectSample = `(
+  SELECT id, queue_id, thread_key, limit_key, since FROM (SELECT ${memberColumns} FROM tasks FORCE INDEX (tasks_ready)
+    WHERE queue_id = ? AND ${inMainLane} AND ready_at IS NULL AND id % ${modulus} * ${factor} % ${modulus} < ? LIMIT ?) w
+  WHERE thread_key IS NOT NULL AND since < ?)`;
+
+/** Returns the due members in a sample of each queue's waiting and running tasks. */
+export const sampleWaiting = async (
+  sql: Sql,
+  queues: readonly Pick<QueueNumbers, 'id' | 'tasks'>[],
+  nowMs: number,
+): Promise<SampledMember[]> => {
+  const size = Math.ceil(sampleSize / queues.length);
+  const weights = new Map(
+    queues.map(({ id, tasks }) => [id, Math.max(1, (tasks.waiting + tasks.in_progress) / size)]),
+  );
+  const rows = await selectEach<MemberRow>(
+    sql,
+    selectSample,
+    [...weights].map(([id, weight]) => [
+      id,
+      Math.ceil(modulus / Math.min(weight, longestStep)),
+      size,
+      new Date(nowMs),
+    ]),
+  );
+  return rows.map((row) => ({ ...row, weight: weights.get(row.queue_id) ?? 1 }));
+};
