@@ -6,7 +6,7 @@ import { RawJson } from '../../http/json.js';
 import { idsOf } from '../../shared/collections.js';
 import { withLastReplacements } from '../../core/change/deduplication.js';
 import type { EnqueueCall } from './enqueue-call.js';
-import { at, enqueueIn, readRepeated, type RepeatedTasks, responsesOf } from './enqueue.js';
+import { asDuplicate, at, enqueueIn, readRepeated, type RepeatedTasks, responsesOf } from './enqueue.js';
 import { spellingsOf, withSpellings } from './number-spellings.js';
 
 /**
@@ -100,9 +100,14 @@ const withTexts = (
   repeated: RepeatedTasks,
 ): EnqueuedTask[] => {
   const tasks = withLastReplacements(call.tasks);
-  return stored.map((task, index) =>
-    task.deduplicated === true
-      ? repeated(call.queueName, task.id)
-      : { ...task, payload: new RawJson(withSpellings(at(tasks, index).payload, task.payload)) },
-  );
+  const fresh = new Map<string, { readonly task: EnqueuedTask; readonly payload: string }>();
+  return stored.map((task, index) => {
+    if (task.deduplicated === true) {
+      const first = fresh.get(task.id);
+      return first === undefined ? repeated(call.queueName, task.id) : asDuplicate(first.task, first.payload);
+    }
+    const payload = withSpellings(at(tasks, index).payload, task.payload);
+    fresh.set(task.id, { task, payload });
+    return { ...task, payload: new RawJson(payload) };
+  });
 };

@@ -13,7 +13,7 @@ import { CallsRefused } from '../../core/transaction/batch-errors.js';
 import { divideByCall } from '../../core/transaction/call-batcher.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { RawJson } from '../../http/json.js';
+import { RawJson, RedactedJson } from '../../http/json.js';
 import { toAttributesResponse, toTaskResponse } from '../../http/task-presenter.js';
 import { idsOf } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
@@ -142,7 +142,7 @@ const idOf = (source: AcceptedTask, ids: readonly string[]): string =>
 
 /**
  * Writes the rows that refer to task ids: dedup windows, awaited marks and audit entries. Returns a lookup for the
- * original tasks behind any duplicates.
+ * tasks of earlier transactions that have duplicates.
  */
 const recordIds = async (sql: Sql, parts: readonly EnqueuedInQueue[]): Promise<RepeatedTasks> => {
   const stored = parts.flatMap(({ queue, fresh, replaced, placed, ids }) => [
@@ -155,8 +155,8 @@ const recordIds = async (sql: Sql, parts: readonly EnqueuedInQueue[]): Promise<R
   if (replacing.length > 0) await markChanged(sql, 'tasks', replacing);
   const repeated = await readRepeated(
     sql,
-    parts.flatMap(({ sources, ids }) =>
-      sources.filter(({ kind }) => kind !== 'new').map((source) => idOf(source, ids)),
+    parts.flatMap(({ sources }) =>
+      sources.flatMap((source) => (source.kind === 'known' ? source.taskId : [])),
     ),
   );
   for (const part of parts) recordAudit(sql, part);
@@ -183,12 +183,24 @@ export const responsesOf = async (enqueued: Enqueued): Promise<Map<EnqueueCall, 
     (await byQueue(enqueued)).flatMap(({ queue, calls, sources, fresh, placed, ids }) => {
       const responses = sources.map((source): EnqueuedTask => {
         const id = idOf(source, ids);
-        if (source.kind !== 'new') return enqueued.repeated(queue.name, id);
-        return toEnqueuedResponse(id, at(fresh, source.index).payload, at(placed, source.index).row, queue);
+        if (source.kind === 'known') return enqueued.repeated(queue.name, id);
+        const { payload } = at(fresh, source.index);
+        const response = toEnqueuedResponse(id, payload, at(placed, source.index).row, queue);
+        return source.kind === 'new' ? response : asDuplicate(response, payload);
       });
       return byCall(calls, responses);
     }),
   );
+
+/**
+ * The response for a duplicate of a new task. The task's row may already be claimed, so reading it would give the task
+ * a second state. The payload is redacted, because another caller may have sent it.
+ */
+export const asDuplicate = (first: EnqueuedTask, payload: string): EnqueuedTask => ({
+  ...first,
+  payload: new RedactedJson(payload),
+  deduplicated: true,
+});
 
 /** An item of a list. Throws if the item is missing. */
 export const at = <Item>(items: readonly Item[], index: number): Item => {

@@ -107,6 +107,27 @@ describe('An enqueue for a waiting worker', () => {
     expect({ ...taken, leaseToken, leaseExpiresAt, leaseMs }).toEqual(again);
   });
 
+  it.each([{}, { dedupMatch: 'key' }, { dedupMode: 'replace' }, { dedupMode: 'debounce', delayMs: 0 }])(
+    'gives a task one state if the batch repeats its key with %j, also in a replay',
+    async (mode) => {
+      const queue = await makeQueue();
+      const waiting = await wait(queue);
+      const task = { dedupKey: 'once', payload: 1, ...mode };
+      const send = () =>
+        faulty().call(
+          'POST',
+          `/v1/queues/${queue}/tasks/batch`,
+          { tasks: [task, task] },
+          { 'idempotency-key': queue },
+        );
+      const { body } = await send();
+      const [{ id }] = await waiting.tasks;
+      expect(body.tasks[0]).toMatchObject({ id, state: 'ENQUEUED', attempt: 0 });
+      expect(body.tasks[1]).toEqual({ ...body.tasks[0], deduplicated: true });
+      expect((await send()).body).toEqual(body);
+    },
+  );
+
   it.each([{}, { atStatement: 'COMMIT', side: 'after' }, { atStatement: 'COMMIT', side: 'before' }])(
     'gives the right ids and tokens for the ready tasks of a batch, with the cut %j',
     async (cut) => {
