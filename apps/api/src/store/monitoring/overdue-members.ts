@@ -67,10 +67,15 @@ export class WaitingWalk {
 
   /**
    * Reads the next page of waiting tasks, and rechecks the tasks passed to {@link watch}. Returns those that have
-   * waited since earlier than `before`, and so may be stalled. A `part` below 1 shortens the page.
+   * waited since earlier than `before`, and so may be stalled. `mostTasks` shortens the page.
    */
-  async next(sql: Sql, queueIds: readonly number[], before: Date, part = 1): Promise<MemberRow[]> {
-    const limit = Math.ceil((this.tasksPerRead * part) / queueIds.length);
+  async next(
+    sql: Sql,
+    queueIds: readonly number[],
+    before: Date,
+    mostTasks = Infinity,
+  ): Promise<MemberRow[]> {
+    const limit = Math.ceil(Math.min(this.tasksPerRead, mostTasks) / queueIds.length);
     const ofEach = (...rest: unknown[]): unknown[][] =>
       queueIds.map((id) => [id, ...idsAfter(this.ends.get(id)), ...rest]);
     const [ends, found, watched] = await Promise.all([

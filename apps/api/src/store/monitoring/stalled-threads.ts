@@ -80,8 +80,8 @@ const most = { waiting: 1_000, threads: 50, members: 50, running: 10 } as const;
  * `WaitingWalk` finds the other stalls, by paging through those queues over successive reads.
  */
 const crowdedFirst = 3_000;
-/** The part of its page that the walk reads beside a sample, so that both together cost no more than a whole page. */
-const walkBesideSample = 0.25;
+/** The walk pays for a sample with a page of only this many tasks. */
+const walkBesideSample = 5_000;
 const keysAtOnce = 1_000;
 
 const selectWaiting = `(
@@ -191,7 +191,7 @@ const readOverdue = async (sql: Sql, known: Known, walk: WaitingWalk): Promise<S
     sql,
     crowded.map(({ id }) => id),
     before,
-    measured.length > 0 ? walkBesideSample : 1,
+    measured.length > 0 ? walkBesideSample : Infinity,
   );
   for (const row of walked) lateIds.add(row.queue_id);
   // The sample comes last, so that a task that was read twice keeps its weight.

@@ -13,10 +13,10 @@ export interface SampledMember extends MemberRow {
   readonly weight?: number;
 }
 
-/** The size of the sample, which the queues share. */
+/** The largest size of the sample, which the queues share. */
 const sampleSize = 3_000;
-/** The most index entries to pass for each task of the sample. In a longer queue, the sample ends before the queue. */
-const longestStep = 80;
+/** How many index entries to pass for each task of the sample. In a very long queue, the sample ends before the queue. */
+const step = { least: 5, most: 80 } as const;
 
 /**
  * Two Fibonacci numbers, whose ratio spreads the chosen ids evenly. Every nth id could fall in step with a producer
@@ -36,19 +36,21 @@ export const sampleWaiting = async (
   queues: readonly Pick<QueueNumbers, 'id' | 'tasks'>[],
   nowMs: number,
 ): Promise<SampledMember[]> => {
-  const size = Math.ceil(sampleSize / queues.length);
-  const weights = new Map(
-    queues.map(({ id, tasks }) => [id, Math.max(1, (tasks.waiting + tasks.in_progress) / size)]),
-  );
+  const plans = queues.map(({ id, tasks }) => {
+    const total = tasks.waiting + tasks.in_progress;
+    const size = Math.ceil(Math.min(sampleSize / queues.length, total / step.least));
+    return { id, size, weight: total / size };
+  });
   const rows = await selectEach<MemberRow>(
     sql,
     selectSample,
-    [...weights].map(([id, weight]) => [
+    plans.map(({ id, size, weight }) => [
       id,
-      Math.ceil(modulus / Math.min(weight, longestStep)),
+      Math.ceil(modulus / Math.min(weight, step.most)),
       size,
       new Date(nowMs),
     ]),
   );
-  return rows.map((row) => ({ ...row, weight: weights.get(row.queue_id) ?? 1 }));
+  const weights = new Map(plans.map(({ id, weight }) => [id, weight]));
+  return rows.map((row) => ({ weight: weights.get(row.queue_id) ?? 0, ...row }));
 };

@@ -99,9 +99,9 @@ describe('A backlog', () => {
     for (const count of [600, 500]) await enqueueOld(queue, count, -60, { threadId: queue });
     await enqueueOld(queue, 100, 6, { threadId: freshName('hot') });
     await here.takeOne(queue);
-    expect(await problemsOf(queue)).toMatchObject([
-      { kind: 'falling-behind', isAtLeast: true, message: expect.stringContaining('At least 99 tasks wait') },
-    ]);
+    const problems = await problemsOf(queue);
+    expect(problems).toMatchObject([{ kind: 'falling-behind', isEstimate: true }]);
+    expect(Math.abs(problems[0].numbers.backlog - 99)).toBeLessThan(20);
   });
 
   const fill = async (queue: string, count: number, threads: number, taskAt: (at: number) => object) => {
