@@ -8,10 +8,17 @@ import { parseTrace } from './parse-trace.js';
 const credentials = /(:\\?\/\\?\/[^\s/:"'?[]*:)([^\s/]+@)/g;
 /** A query, or the end of a quoted URL. An `@` behind it belongs to something else, such as a mail address. */
 const endOfHost = /\?[\w.-]{1,40}=|\\?["'][,:)\]}]/;
+/**
+ * What only looks like a user and a password: a port before a named setting or an escaped line break, and a Windows
+ * drive.
+ */
+const lookalike = /^:\/\/(?:[^:]*:\d{1,5}(?:[;,][a-z][\w.-]{0,40}=|\\[nr])|[A-Z]:\\)/i;
 
 /** Replaces the password of each `scheme://user:password@host` with `***`. */
 export const withoutUrlPasswords = (text: string): string =>
-  text.replaceAll(credentials, (whole, start: string, rest: string) => {
+  text.replaceAll(credentials, (whole, start: string, rest: string, at: number) => {
+    // An image has the form `docker://name:tag@sha256:digest`.
+    if (lookalike.test(whole) || text.startsWith('sha256:', at + whole.length)) return whole;
     const port = /^\d{1,5}/.exec(rest)?.[0];
     if (port !== undefined && rest.search(endOfHost) === port.length) return whole;
     const firstAt = rest.indexOf('@');

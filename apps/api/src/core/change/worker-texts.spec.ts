@@ -41,6 +41,7 @@ describe('An error that a worker reports', () => {
 
   it.each([
     ['mysql://app:s3cret@db:3306/shop', 'mysql://app:***@db:3306/shop'],
+    ['mysql://app:12;s3cret@db', 'mysql://app:***@db'],
     ['redis://:s3cret@cache', 'redis://:***@cache'],
     ['amqp://app:s3@c:r#e?t@broker', 'amqp://app:***@broker'],
     ['smtp://ann@example.com:1234@mail', 'smtp://ann@example.com:***@mail'],
@@ -63,6 +64,11 @@ describe('An error that a worker reports', () => {
     'https://host:8443 refused a@b.c',
     'http://[::1]:80?to=a@b.c',
     'ssh://git@host:22',
+    'jdbc:sqlserver://db:1433;databaseName=shop;user=app@server',
+    'Request(url=http://host:8080,user=a@b.c)',
+    'docker://nginx:1.25@sha256:ab12',
+    String.raw`file://C:\app\node_modules\@shop\mail.js`,
+    String.raw`"GET http://host:8080\nfrom:a@b.c"`,
     '{"url":"https://host","to":"a@b.c"}',
     '{"url":"https://host:8443","to":"a@b.c"}',
   ])('keeps %s, which has no password', (message) => {

@@ -67,15 +67,10 @@ export class WaitingWalk {
 
   /**
    * Reads the next page of waiting tasks, and rechecks the tasks passed to {@link watch}. Returns those that have
-   * waited since earlier than `before`, and so may be stalled. `mostTasks` shortens the page.
+   * waited since earlier than `before`, and so may be stalled.
    */
-  async next(
-    sql: Sql,
-    queueIds: readonly number[],
-    before: Date,
-    mostTasks = Infinity,
-  ): Promise<MemberRow[]> {
-    const limit = Math.ceil(Math.min(this.tasksPerRead, mostTasks) / queueIds.length);
+  async next(sql: Sql, queueIds: readonly number[], before: Date): Promise<MemberRow[]> {
+    const limit = Math.ceil(this.tasksPerRead / queueIds.length);
     const ofEach = (...rest: unknown[]): unknown[][] =>
       queueIds.map((id) => [id, ...idsAfter(this.ends.get(id)), ...rest]);
     const [ends, found, watched] = await Promise.all([
