@@ -163,14 +163,25 @@ const emptyErrorLike = (original: Error): Error => {
   return copy;
 };
 
-/** An object of another class is left out, because only its class knows what may be printed of it. */
-const emptyLike = ({ original, members, unread }: Part): object | typeof leftOut => {
+/**
+ * An object of another class is left out, because only its class knows what may be printed of it. If it only holds too
+ * much data, and its class has no say in how it is printed, its fields are shown as plain data.
+ */
+const emptyLike = ({ original, members, unread }: Part, isOnlyLarge: boolean): object | typeof leftOut => {
   if (unread !== null && members.length === 0) return leftOut;
   if (isError(original)) return emptyErrorLike(original);
   if (Array.isArray(original)) return [];
   if (original instanceof Map) return new Map();
   if (original instanceof Set) return new Set();
-  return isPlain(original) && builtInClassOf(original) === 'Object' ? {} : leftOut;
+  const isData = isPlain(original) || (isOnlyLarge && !('toJSON' in original || customInspect in original));
+  return isData && builtInClassOf(original) === 'Object' ? {} : leftOut;
+};
+
+const withHolders = (parts: readonly Part[]): Set<Part> => {
+  const all = new Set(parts);
+  // The loop also visits the parts that it adds.
+  for (const { holders } of all) for (const holder of holders) all.add(holder);
+  return all;
 };
 
 const fill = (copy: object, { original, members, unread }: Part, copies: Copies): void => {
@@ -230,10 +241,10 @@ const shield = (copy: object, original: object, copies: Copies): void => {
 const withoutHttpFields = (error: unknown, copies: Copies): unknown => {
   if (!isRecord(error) || ArrayBuffer.isView(error) || finished.has(error)) return error;
   const parts = copies.has(error) ? [] : partsOf(error, copies);
-  const changed = new Set(parts.filter(({ needsCopy, unread }) => needsCopy || unread !== null));
-  // The loop also visits the parts that it adds.
-  for (const { holders } of changed) for (const holder of holders) changed.add(holder);
-  for (const part of changed) copies.set(part.original, attempt(() => emptyLike(part)) ?? leftOut);
+  const filtered = withHolders(parts.filter(({ needsCopy }) => needsCopy));
+  const changed = withHolders(parts.filter(({ needsCopy, unread }) => needsCopy || unread !== null));
+  for (const part of changed)
+    copies.set(part.original, attempt(() => emptyLike(part, !filtered.has(part))) ?? leftOut);
   for (const part of changed) {
     const copy = copies.get(part.original);
     if (typeof copy !== 'object') continue;

@@ -262,6 +262,21 @@ it('The log of an error with much data has the start of the data, and the small 
   expect(err).toMatchObject({ message: 'Failed.', order: { id: 7 }, cause: error.cause });
 });
 
+it('The log has the small fields of an object of a class with much data, unless the class hides them', async () => {
+  class Report {
+    readonly file = 'orders.csv';
+    readonly rows = Array.from({ length: 20_000 }, (_, id) => id);
+  }
+  class SecretReport extends Report {
+    toJSON() {
+      return {};
+    }
+  }
+  const error = failed({ report: new Report(), secret: new SecretReport() });
+  const [err] = (await run(() => Promise.reject(error))).errors;
+  expect(err).toMatchObject({ report: { file: 'orders.csv' }, secret: '[left out]' });
+});
+
 it.each([
   ['some errors', (error: CallError) => (error.code ? error.config.headers : { stack: error.stack })],
   ['all errors', refuse],
@@ -282,6 +297,8 @@ describe('The text of thrown data', () => {
     'data as a cause': () => new Error('Failed.', { cause: { orderId: 7, error: new CallError() } }),
     'the headers of an error': () => ({ message: 'Failed.', error: failed({ headers: { key: token } }) }),
     'the options of a call': () => ({ message: 'Failed.', headers }),
+    'the config of a call': () => ({ url: '/Failed.', method: 'get', headers: { 'X-Api-Key': token } }),
+    'the sign-in of a call': () => ({ url: '/Failed.', method: 'get', auth: { password: token } }),
   };
 
   it.each(Object.entries(data))('has no token when stored or logged: %s', async (_, make) => {

@@ -36,11 +36,14 @@ const secretFieldInJson = new RegExp(`"(?:${[...secretFields].join('|')})":`);
 const hasCredentials = (headers: unknown): boolean =>
   isRecord(headers) && Object.keys(headers).some((name) => /authorization|cookie/i.test(name));
 
+/** A handler can throw the settings of a call by themselves, such as the `config` of an error of axios. */
+const isCall = (data: object): boolean => 'url' in data && 'method' in data;
+
 /** JSON without the headers and credentials of calls. Outside an error or a call, `auth` may be the reason itself. */
 const jsonWithoutSecrets = (data: unknown): string => {
   const isInCall = new Map<unknown, boolean>();
   return JSON.stringify(data, function (this: object, key, value: unknown) {
-    const isInside = isInCall.get(this) === true;
+    const isInside = isInCall.get(this) === true || isCall(this);
     if (secretFields.has(key) && (isInside || hasCredentials(value))) return undefined;
     // `value` is what `toJSON` has returned, so only the holder shows whether it was an error.
     if (isRecord(value)) isInCall.set(value, isInside || callFields.has(key) || isError(memberOf(this, key)));
