@@ -27,6 +27,9 @@ const otherCauses = new Set<Blocker['state']>(['held', 'not-due', 'overridden', 
 export const waitMsOf = ({ blocker, dueAtMs }: StalledThread, nowMs: number): number =>
   (blocker.state === 'running' ? blocker.atMs : nowMs) - dueAtMs;
 
+/** Fewer tasks in a sample are chance: among 100,000 reminders, one late task would count as 33. */
+const leastSampled = 10;
+
 /** The size of a backlog. In a crowded queue, the tasks that were read are the least that it can be. */
 const sizeOf = (
   queue: QueueFacts,
@@ -36,7 +39,7 @@ const sizeOf = (
   const read = sumOf(threads, (thread) => thread.waiting);
   if (!isCrowded(queue)) return { count: ready + read, accuracy: {} };
   const estimated = Math.min(waiting, Math.round(sumOf(threads, ({ estimate = 0 }) => estimate)));
-  return estimated > read
+  return estimated > read && sumOf(threads, ({ sampled = 0 }) => sampled) >= leastSampled
     ? { count: ready + estimated, accuracy: { isEstimate: true } }
     : { count: ready + read, accuracy: { isAtLeast: true } };
 };

@@ -175,6 +175,18 @@ it.each([
   },
 );
 
+it.each([
+  [3, 1, []],
+  [49, 30, ['falling-behind warning']],
+])('Beside 100,000 reminders, %i late tasks with %i in the sample lead to %j', (waiting, sampled, kinds) => {
+  const tasks = { ...queueWith({}).tasks, ready: 1, waiting: 100_000 };
+  const queues = [queueWith({ tasks, flow: { enqueued: 100_000, finished: 5 } })];
+  const blocker = { queueId: 1, state: 'ready', atMs: nowMs };
+  const sample = { sampled, estimate: sampled * 33 };
+  const stalls = [{ queueId: 1, dueAtMs: nowMs - 2 * minuteMs, waiting, ...sample, limitKeys: [], blocker }];
+  expect(kindsOf({ queues, stalls })).toEqual(kinds);
+});
+
 describe('A retry that blocks its thread', () => {
   it.each([
     ['briefly', 4 * minuteMs, {}, []],

@@ -50,6 +50,8 @@ export interface StalledThread {
   readonly waiting: number;
   /** How many of the queue's tasks the thread stands for in a sample. Only sums over many threads mean something. */
   readonly estimate?: number;
+  /** How many of the thread's tasks are in that sample. */
+  readonly sampled?: number;
   /** The limit key of each waiting task that has one. */
   readonly limitKeys: readonly string[];
   readonly blocker: Blocker;
@@ -80,8 +82,6 @@ const most = { waiting: 1_000, threads: 50, members: 50, running: 10 } as const;
  * `WaitingWalk` finds the other stalls, by paging through those queues over successive reads.
  */
 const crowdedFirst = 3_000;
-/** The walk pays for a sample with a page of only this many tasks. */
-const walkBesideSample = 5_000;
 const keysAtOnce = 1_000;
 
 const selectWaiting = `(
@@ -191,7 +191,6 @@ const readOverdue = async (sql: Sql, known: Known, walk: WaitingWalk): Promise<S
     sql,
     crowded.map(({ id }) => id),
     before,
-    measured.length > 0 ? walkBesideSample : Infinity,
   );
   for (const row of walked) lateIds.add(row.queue_id);
   // The sample comes last, so that a task that was read twice keeps its weight.
@@ -276,14 +275,15 @@ export const readStalledThreads = async (
       if (first === undefined || blocker === null) return [];
       const dueAtMs = first.since.getTime();
       const limitKeys = ofQueue.flatMap((member) => textOrNull(member.limit_key) ?? []);
-      const estimate = ofQueue.reduce((sum, { weight = 0 }) => sum + weight, 0);
+      const weights = ofQueue.flatMap(({ weight }) => weight ?? []);
       return {
         queueId,
         thread,
         taskId: first.id,
         dueAtMs,
         waiting: ofQueue.length,
-        estimate,
+        estimate: weights.reduce((sum, weight) => sum + weight, 0),
+        sampled: weights.length,
         limitKeys,
         blocker,
       };

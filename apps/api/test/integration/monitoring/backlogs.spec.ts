@@ -6,6 +6,10 @@ import { makeDeadBatch } from '@spool/test-bed/support/picture.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { hourMs, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
 import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
+import { Database } from '../../../src/database/database.js';
+import { leaseBoundsOf } from '../../../src/features/monitoring/lease-problems.js';
+import { WaitingWalk } from '../../../src/store/monitoring/overdue-members.js';
+import { readProblemFacts } from '../../../src/store/monitoring/problem-facts.js';
 import { problemReadsOf } from '../../support/problem-reads.js';
 
 const { spool, here } = setUpReplica();
@@ -145,6 +149,21 @@ describe('A backlog', () => {
       expect(Math.abs((problem?.numbers.backlog ?? 0) - 5_000)).toBeLessThan(500);
     },
   );
+
+  it('does not slow the search for blocked threads', async () => {
+    const [first, queue, threadId] = [await here.makeQueue(), await here.makeQueue(), freshName('order')];
+    await fill(queue, 7_000, 10, late);
+    await enqueueOld(first, 1, 9, { threadId });
+    await here.pause(first);
+    await enqueueOld(queue, 1, 8, { threadId });
+    const expected = { runP95Ms: new Map(), boundsOf: leaseBoundsOf };
+    // The queues of other tests share the page.
+    const walk = new WaitingWalk(200_000);
+    const database = spool.application.app.get(Database);
+    const { stalls } = await database.read((sql) => readProblemFacts(sql, expected, walk));
+    expect(walk.isWhole).toBe(true);
+    expect(stalls.map(({ thread }) => thread.id)).toContain(threadId);
+  });
 });
 
 it('A stopped operation is no problem of a queue in which it has nothing left', async () => {
