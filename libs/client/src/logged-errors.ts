@@ -4,7 +4,7 @@
  */
 import { builtInClassOf, isRecord } from './json.js';
 import { childLogger, type LogFields, type Logger } from './logger.js';
-import { attempt, isError, memberOf, textOf } from './worker/error-text.js';
+import { attempt, isCall, isError, memberOf, textOf } from './worker/error-text.js';
 
 const httpFields: readonly unknown[] = ['request', 'response', 'config', 'headers'];
 /** The worker reads these to report any failure. Some are getters in every DOMException, and `stack` in newer Node. */
@@ -87,7 +87,7 @@ function* membersOf(value: object): Generator<Member, undefined> {
 }
 
 const isHttpField = (holder: object, { key, value, isGetter = false }: Member): boolean => {
-  if (!httpFields.includes(key)) return false;
+  if (!httpFields.includes(key)) return key === 'auth' && isCall(holder);
   // In other data, a text or a number under such a name is no part of a call.
   if (!isError(holder)) return isGetter || isRecord(value);
   // The `response` of Nest's HttpException is what the application itself says about the error.

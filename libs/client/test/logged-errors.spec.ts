@@ -304,7 +304,8 @@ describe('The text of thrown data', () => {
   it.each(Object.entries(data))('has no token when stored or logged: %s', async (_, make) => {
     const { lines, logger } = pinoWithLines();
     await run(() => Promise.reject(make()), logger);
-    for (const text of [JSON.stringify(failureOf(make())), lines.join()]) {
+    const { errors } = await run(() => Promise.reject(make()));
+    for (const text of [JSON.stringify(failureOf(make())), lines.join(), allOf(errors[0])]) {
       expect(text).toContain('Failed.');
       expect(text).not.toContain(token);
     }

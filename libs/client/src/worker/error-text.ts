@@ -37,7 +37,7 @@ const hasCredentials = (headers: unknown): boolean =>
   isRecord(headers) && Object.keys(headers).some((name) => /authorization|cookie/i.test(name));
 
 /** A handler can throw the settings of a call by themselves, such as the `config` of an error of axios. */
-const isCall = (data: object): boolean => 'url' in data && 'method' in data;
+export const isCall = (data: object): boolean => 'url' in data && 'method' in data;
 
 /** JSON without the headers and credentials of calls. Outside an error or a call, `auth` may be the reason itself. */
 const jsonWithoutSecrets = (data: unknown): string => {
