@@ -31,7 +31,7 @@ import {
 import type { ApiResponse, Call } from '@spool/test-bed/caller.js';
 import { z } from 'zod';
 import { LongPollQueues } from '@spool/api/core/long-poll/long-poll-queues.js';
-import { TypeFilter } from '@spool/api/core/transaction/type-scans.js';
+import { TypeFilter } from '@spool/api/core/claim/type-filter.js';
 import { expectNoRepairs } from './consistency.js';
 import { until } from './eventually.js';
 import { freshName, setUpSibling, setUpSpool, type TestSibling } from './spool.js';

@@ -3,6 +3,9 @@ export const minuteMs = 60 * secondMs;
 export const hourMs = 60 * minuteMs;
 export const dayMs = 24 * hourMs;
 
+/** After a costly read in the background, the next waits for this multiple of the time that the read took. */
+export const pauseFactor = 20;
+
 const mostTexts = 256;
 
 /** Caches formatted times. Formatting takes over a microsecond, and tasks in a batch mostly share their timestamps. */

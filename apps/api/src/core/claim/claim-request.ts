@@ -1,7 +1,7 @@
 import type { QueueConfiguration } from '@spool/contracts';
 import type { AuditContext } from '../../shared/caller.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
-import type { TypeFilter } from '../transaction/type-scans.js';
+import type { TypeFilter } from './type-filter.js';
 
 /** A caller's request for tasks of a queue. */
 export interface ClaimRequest {

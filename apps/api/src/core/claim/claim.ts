@@ -21,7 +21,7 @@ import { ReadyReader } from '../../store/claim/ready-reader.js';
 import type { InsertedIds } from '../../store/tasks/task-inserts.js';
 import { QueueSeparated } from '../transaction/batch-errors.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
-import { digestOf } from '../transaction/type-scans.js';
+import { digestOf } from './type-filter.js';
 import { conflictOverLimits, findClaimedQueues, hasSameLimits } from './claimed-queues.js';
 import { askedOf, type Availability, type ClaimGroup } from './claim-request.js';
 import { lockInAllLanes } from './key-lanes.js';

@@ -6,7 +6,7 @@ import type { StoredOverride } from '../../store/queues/overrides.js';
 import { type QueueRecord, readQueuesNow } from '../../store/queues/queues.js';
 import type { ReadyReader } from '../../store/claim/ready-reader.js';
 import { readTurns, storeTurns } from '../../store/claim/turns.js';
-import type { TypeFilter } from '../transaction/type-scans.js';
+import type { TypeFilter } from './type-filter.js';
 
 export type StoredRoom = Room<StoredOverride>;
 

@@ -1,8 +1,9 @@
 import { limits } from '@spool/contracts';
 import { batchesWithin } from '../../shared/collections.js';
+import type { ReadyTypes } from '../../store/claim/ready-notices.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import { inTraces } from '../../telemetry/tracing.js';
-import type { TypeFilter } from '../transaction/type-scans.js';
+import type { TypeFilter } from '../claim/type-filter.js';
 import { type Availability, type ClaimRequest, isExchanging } from '../claim/claim-request.js';
 import type { Waiter } from './waiter.js';
 import type { ClaimResult } from '../claim/worker-calls.js';
@@ -125,6 +126,11 @@ export class LongPollQueue {
   noteReady(): void {
     this.state = 'ready';
     if (this.batch === null) void this.serve(this.claim);
+  }
+
+  /** Notes that tasks of these types are ready. */
+  noteTypes(ready: ReadyTypes): void {
+    if ([...ready].some((type) => type === undefined || (this.types?.has(type) ?? true))) this.noteReady();
   }
 
   noteSlotFreed(): void {

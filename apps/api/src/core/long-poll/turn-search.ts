@@ -1,73 +1,71 @@
-import { findNextPages, findReadyKinds, type LaneCursor, type ReadyKind } from '../../store/claim/turns.js';
-import type { Sql } from '../../database/pipelined-session.js';
+/** Finds the ready tasks for which waiting callers may need a note (L9), without a lock. */
+import { comparePositions, maxNotes, splitRank, type WantedTask } from '@spool/thread-engine';
 import { firstPosition } from '../../store/claim/ready-index.js';
-import { pauseFactor } from '../transaction/type-scans.js';
-import { lanesPerPage } from '../claim/open-lanes.js';
+import type { FoundEntry, ReadyFilter } from '../../store/claim/ready-ranges.js';
+import { maxRefusedKeys } from '../../store/claim/ready-search.js';
+import { findParked, lanesPerPage, walkLanes } from '../claim/open-lanes.js';
 import { admit, type QueueRoom } from '../claim/rooms.js';
 
-const front = { lanes: 10, entries: 20 } as const;
-const step = { lanes: 20, entries: 4_000 } as const;
-/** The pause after a scan has an upper bound for each step, so that a busy machine does not stretch it to seconds. */
-const pauseMs = { least: 300, mostPerStep: 300 } as const;
-
-const cursorOf = ({ limitKey }: { readonly limitKey: string }): LaneCursor => ({
-  limitKey,
-  after: firstPosition,
-});
-const mainLane = cursorOf({ limitKey: '' });
+/** More tasks are checked than can get a note, because a note that has ended makes room for another. */
+const maxTasks = 5 * maxNotes.ofTypes;
+const pages = { most: 10, firstEntries: maxNotes.ofTypes, laterEntries: 500 } as const;
 
 /**
- * Finds out which kinds of task are ready in a queue whose limits are full, without a lock. Task types are not indexed,
- * so each call reads only a little: the front of the queue, where urgent tasks arrive, and the next step of a scan
- * through all lanes. A pause follows each scan, so that scanning takes about 5% of the time.
+ * Returns the tasks in queue order. A shallow search reads only the first tasks of the main lane, where urgent tasks
+ * arrive. A deep search also passes the keys that have no room, and reads the lanes of parked tasks.
  */
-export class TurnSearch {
-  /** The lanes that the current scan has not finished. */
-  private lanes: LaneCursor[] = [];
-  private restMs = 0;
-  private nextAtMs = 0;
+export const findWanted = async (
+  queueRoom: QueueRoom,
+  filter: ReadyFilter,
+  isDeep: boolean,
+): Promise<WantedTask[]> => {
+  const found = await Promise.all([
+    findInMainLane(queueRoom, filter, isDeep ? pages.most : 1),
+    isDeep ? findInLanes(queueRoom, filter) : [],
+  ]);
+  const first = found.flat().sort(comparePositions).slice(0, maxTasks);
+  return first.map(({ limitKey, rank }) => ({ limitKey, priority: splitRank(rank).priority }));
+};
 
-  /** Returns the kinds in queue order. With `needsScan` false, the callers need no task from further back. */
-  async next(sql: Sql, queueRoom: QueueRoom, needsScan: boolean): Promise<ReadyKind[]> {
-    const { reader, queue, room } = queueRoom;
-    const firstLanes = async (entries: number): Promise<LaneCursor[]> => [
-      mainLane,
-      ...(await reader.findLanes({ queueId: queue.id, after: firstPosition, entries })).map(cursorOf),
-    ];
-    const lanes = room.dependsOnKeys ? await firstLanes(front.lanes) : [mainLane];
-    const found = await findReadyKinds(
-      sql,
-      { queueId: queue.id, lanes, entries: front.entries },
-      room.dependsOnKeys,
-    );
-    const startedAtMs = performance.now();
-    if (!needsScan) this.lanes = [];
-    else if (this.lanes.length === 0 && startedAtMs >= this.nextAtMs) {
-      this.lanes = await firstLanes(lanesPerPage.later);
-      this.restMs = 0;
-    }
-    if (this.lanes.length > 0) {
-      found.push(...(await this.scan(sql, queueRoom)));
-      this.restMs += Math.min(pauseMs.mostPerStep, pauseFactor * (performance.now() - startedAtMs));
-      this.nextAtMs = performance.now() + Math.max(pauseMs.least, this.restMs);
-    }
-    return found.sort((left, right) => left.rank - right.rank);
+const findInMainLane = async (
+  queueRoom: QueueRoom,
+  filter: ReadyFilter,
+  maxPages: number,
+): Promise<FoundEntry[]> => {
+  const { reader, queue, room } = queueRoom;
+  const firstOfKey = new Map<string | null, FoundEntry>();
+  const unpaused = (): FoundEntry[] =>
+    [...firstOfKey.values()].filter(({ limitKey }) => limitKey === null || !room.isKeyPaused(limitKey));
+  let [after, entries] = [firstPosition, room.dependsOnKeys ? pages.firstEntries : 1];
+  for (let page = 0; page < maxPages && unpaused().length < maxTasks; page += 1) {
+    const refusedKeys = [...firstOfKey.keys()]
+      .flatMap((key) => key ?? [])
+      .slice(0, maxRefusedKeys(filter.types));
+    const search = { queueId: queue.id, lane: '', after, entries, filter: { refusedKeys, ...filter } };
+    const tasks = await reader.search(search);
+    for (const task of tasks) if (!firstOfKey.has(task.limitKey)) firstOfKey.set(task.limitKey, task);
+    const last = tasks[entries - 1];
+    // A task that its key allows would start before all later tasks, so those need no note.
+    if ((await admit(queueRoom, tasks)).length > 0 || last === undefined) break;
+    [after, entries] = [last, pages.laterEntries];
   }
+  return unpaused();
+};
 
-  private async scan(sql: Sql, queueRoom: QueueRoom): Promise<ReadyKind[]> {
-    const { queue, room } = queueRoom;
-    const next = this.lanes.splice(0, step.lanes);
-    await admit(
-      queueRoom,
-      next.filter(({ limitKey }) => limitKey !== ''),
-    );
-    const lanes = next.filter(({ limitKey }) => !room.isKeyPaused(limitKey));
-    const pages = { queueId: queue.id, lanes, entries: Math.ceil(step.entries / Math.max(1, lanes.length)) };
-    const [found, unfinished] = await Promise.all([
-      findReadyKinds(sql, pages, room.dependsOnKeys),
-      findNextPages(sql, pages),
-    ]);
-    this.lanes.push(...unfinished);
-    return found;
+const findInLanes = async (queueRoom: QueueRoom, filter: ReadyFilter): Promise<FoundEntry[]> => {
+  const { reader, queue, room } = queueRoom;
+  const step = { queueId: queue.id, after: firstPosition, entries: lanesPerPage.first };
+  const found: FoundEntry[] = [];
+  for await (const lanes of walkLanes(queueRoom, await reader.findLanes(step), {
+    step,
+    types: filter.types,
+    portion: maxNotes.ofTypes,
+    maxPages: 2,
+    isWanted: (key) => !room.isKeyPaused(key),
+  })) {
+    const reads = lanes.map(({ limitKey }) => ({ limitKey, depth: 1 }));
+    found.push(...(await findParked(queueRoom, reads, filter)));
+    if (found.length >= maxTasks) break;
   }
-}
+  return found;
+};

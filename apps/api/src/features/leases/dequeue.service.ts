@@ -6,7 +6,7 @@ import type { ClaimedTask } from '../../core/claim/lease-tasks.js';
 import { type ClaimRequest, isExchanging } from '../../core/claim/claim-request.js';
 import { Waiter } from '../../core/long-poll/waiter.js';
 import { LongPollQueues } from '../../core/long-poll/long-poll-queues.js';
-import { TypeFilter } from '../../core/transaction/type-scans.js';
+import { TypeFilter } from '../../core/claim/type-filter.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';

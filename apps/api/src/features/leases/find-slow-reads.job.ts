@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { Logger } from 'pino';
 import { QueueBookmark } from '../../store/claim/bookmarks.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
-import { pauseFactor } from '../../core/transaction/type-scans.js';
+import { pauseFactor } from '../../shared/time.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { timeReadFromStart } from '../../store/claim/bookmarked-reads.js';
@@ -24,6 +24,10 @@ const slowReadMs = 2;
 const timingsInRow = { slow: 6, quick: 4 } as const;
 /** If a read takes this long, two slow measurements are enough to add a bookmark. */
 const certainMs = 100;
+/** An overloaded processor slows every read, so a read counts as quick unless it takes this many times its control. */
+const controlFactor = 4;
+/** A slow measurement is repeated at once, unless it is too slow to be chance. */
+const repeatedUpToMs = 500;
 /** A queue's read time is measured only after the replica has spent this much time working on the queue. */
 const usedForMs = 100;
 const queuesPerRun = 2;
@@ -131,9 +135,14 @@ export class FindSlowReads implements Job {
   }
 
   private async time(queueId: number): Promise<Timing> {
-    const readMs = await this.database.read(async (sql) =>
-      sql.isPipelined ? await timeReadFromStart(sql, queueId) : 0,
-    );
+    const measure = async (): Promise<number> => {
+      const { readMs, controlMs } = await this.database.read((sql) => timeReadFromStart(sql, queueId));
+      return readMs < controlFactor * controlMs ? 0 : readMs;
+    };
+    const firstMs = this.database.isPipelined ? await measure() : 0;
+    // A busy processor also delays single reads at random, whereas deleted entries delay every read.
+    const readMs =
+      firstMs < slowReadMs / 2 || firstMs >= repeatedUpToMs ? firstMs : Math.min(firstMs, await measure());
     const pauseMs = Math.max(shortestPauseMs, 2 * pauseFactor * readMs);
     return { readMs, againAtMs: performance.now() + pauseMs, quickOnes: 0 };
   }

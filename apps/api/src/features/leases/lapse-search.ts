@@ -1,5 +1,5 @@
 import { maxDelayMs } from '../../store/claim/bookmarks.js';
-import { pauseFactor } from '../../core/transaction/type-scans.js';
+import { pauseFactor } from '../../shared/time.js';
 import type { Database } from '../../database/database.js';
 import { inTurns } from '../../scheduler/turns.js';
 import { findLapsed, type LapsedLease, type LeasePosition } from '../../store/leases/leases.js';

@@ -9,6 +9,7 @@ import { KeepaliveService } from './keepalive.service.js';
 import { LeaseCheckService } from './lease-check.service.js';
 import { ClaimController, LeasesController } from './leases.controller.js';
 import { MoveBookmarks } from './move-bookmarks.job.js';
+import { ParkBacklogs } from './park-backlogs.job.js';
 import { ProbeCommits } from './probe-commits.job.js';
 import { RecordWorkers } from './record-workers.job.js';
 import { SettleService } from './settle.service.js';
@@ -16,7 +17,14 @@ import { TakeBackService } from './take-back.service.js';
 import { WorkersController } from './workers.controller.js';
 import { WorkersService } from './workers.service.js';
 
-export const leasesJobs = [ExpireLeases, FindSlowReads, MoveBookmarks, ProbeCommits, RecordWorkers];
+export const leasesJobs = [
+  ExpireLeases,
+  FindSlowReads,
+  MoveBookmarks,
+  ParkBacklogs,
+  ProbeCommits,
+  RecordWorkers,
+];
 
 /**
  * Serves the calls of workers: dequeue, keepalive, complete, fail and exchange. A job ends the leases of silent
@@ -26,7 +34,7 @@ export const leasesJobs = [ExpireLeases, FindSlowReads, MoveBookmarks, ProbeComm
  * a suspect, because it may be crashing its workers. A claim recognises suspects from the task rows that it has already
  * locked. Only when it finds a suspect does it lock rows in `suspect_holders` (`core/claim/suspects.ts`). A holder is
  * the worker or push queue that would run the task. If the holder may not take a suspect, the claim reads the queue
- * again and skips suspects, just as it skips tasks of other types. Suspects stay among the ordinary ready tasks (the
+ * again and skips suspects. Suspects stay among the ordinary ready tasks (the
  * main lane), where replicas of earlier releases can find them.
  */
 @Module({

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { maxDelayMs, type QueueBookmark } from '../../store/claim/bookmarks.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
-import { pauseFactor } from '../../core/transaction/type-scans.js';
+import { pauseFactor } from '../../shared/time.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { findFirstDue } from '../../store/claim/bookmarked-reads.js';

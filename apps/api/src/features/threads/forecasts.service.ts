@@ -18,7 +18,7 @@ import {
   rankOf,
   type ReadyPosition,
 } from '@spool/thread-engine';
-import { findFirstLanes, openLanes } from '../../core/claim/open-lanes.js';
+import { findFirstLanes, findParked, type LaneRead, openLanes } from '../../core/claim/open-lanes.js';
 import { admit, type QueueRoom, readRoom } from '../../core/claim/rooms.js';
 import { refusalByLimits } from '../../core/limit-causes.js';
 import { predictSideEffects } from '../../core/change/side-effects.js';
@@ -30,7 +30,6 @@ import { groupBy, idsOf } from '../../shared/collections.js';
 import { SpoolError, threadNotFound } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { selectDeadTasks } from '../../store/dead-tasks/dead-task-search.js';
-import { findParked } from '../../store/claim/lanes.js';
 import { ReadyReader } from '../../store/claim/ready-reader.js';
 import {
   findVisibleQueue,
@@ -445,8 +444,8 @@ const findFirstReady = async (sql: Sql, queueRoom: QueueRoom, count: number): Pr
     findFirstLanes(queueRoom, count),
   ]);
   for await (const lanes of openLanes(queueRoom, unwaiting, count)) if (open.push(...lanes) >= count) break;
-  const firstOf = async (lanes: Parameters<typeof findParked>[2]) =>
-    (await findParked(sql, queue.id, lanes)).sort(comparePositions).slice(0, count);
+  const firstOf = async (lanes: readonly LaneRead[]) =>
+    (await findParked(queueRoom, lanes)).sort(comparePositions).slice(0, count);
   const found = await Promise.all([
     findReady(sql, { ...step, entries: count + unparkedTasks }),
     firstOf(open.map(({ limitKey }) => ({ limitKey, depth: Math.min(count, room.ofKey(limitKey)) }))),

@@ -10,7 +10,7 @@ import {
 import { repair } from '../../core/change/repair.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
-import { pauseFactor } from '../../core/transaction/type-scans.js';
+import { pauseFactor } from '../../shared/time.js';
 import { Database } from '../../database/database.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { Metrics } from '../../telemetry/metrics.js';

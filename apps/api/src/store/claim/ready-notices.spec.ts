@@ -8,9 +8,9 @@ const noticesOf = (...tasks) => {
 };
 
 describe('The notices of a transaction', () => {
-  it('name the first rank of each type', () => {
+  it('name each type once', () => {
     const types = noticesOf(['mail', 9], ['mail', 4], [null, 7]).typesIn(1);
-    expect(Object.fromEntries(types)).toEqual({ mail: 4, null: 7 });
+    expect([...types]).toEqual(['mail', null]);
   });
 
   it('wake nobody for the tasks that it has claimed itself', () => {
@@ -36,6 +36,6 @@ describe('The notices of a transaction', () => {
   ])('stay if it has claimed %s', (_, tasks, claimed) => {
     const notices = noticesOf(...tasks);
     notices.remove(1, [claimed]);
-    expect([...notices.typesIn(1)]).toEqual([['mail', 4]]);
+    expect([...notices.typesIn(1)]).toEqual(['mail']);
   });
 });

@@ -4,14 +4,14 @@ import { priorities } from './ready-index.js';
 /** A task's type, or undefined if the transaction has not read the type. */
 type NoticedType = string | null | undefined;
 
-/** The types of the tasks that became eligible, each with the rank (priority and time) of its first task. */
-export type ReadyTypes = ReadonlyMap<NoticedType, number>;
+/** The types of the tasks that became eligible. */
+export type ReadyTypes = ReadonlySet<NoticedType>;
 
 /**
  * The {@link ReadyTypes} value to use when existing tasks of any type may have become claimable, for example because
  * their queue was resumed.
  */
-export const everyType: ReadyTypes = new Map([[undefined, Infinity]]);
+export const everyType: ReadyTypes = new Set([undefined]);
 
 /** The tasks that a transaction has added to the ready index, and has not claimed itself. */
 export class ReadyNotices {
@@ -47,10 +47,7 @@ export class ReadyNotices {
   }
 
   typesIn(queueId: number): ReadyTypes {
-    const firstRanks = new Map<NoticedType, number>();
-    for (const [rank, types] of this.byQueue.get(queueId) ?? [])
-      for (const type of types) firstRanks.set(type, Math.min(rank, firstRanks.get(type) ?? Infinity));
-    return firstRanks;
+    return new Set([...(this.byQueue.get(queueId)?.values() ?? [])].flat());
   }
 
   /** Returns, per priority, the earliest time among the tasks added to a queue, or Infinity if none was added. */

@@ -13,7 +13,7 @@ import { QueueBookmark } from '../../../src/store/claim/bookmarks.js';
 import { Notifier } from '../../../src/core/transaction/notifier.js';
 import { QueueStatsRecorder } from '../../../src/core/transaction/stats-recorder.js';
 import { TaskTransaction, TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
-import { TypeFilter } from '../../../src/core/transaction/type-scans.js';
+import { TypeFilter } from '../../../src/core/claim/type-filter.js';
 import type { Database } from '../../../src/database/database.js';
 import type { Sql } from '../../../src/database/pipelined-session.js';
 import { DeadTasksService } from '../../../src/features/dead-tasks/dead-tasks.service.js';

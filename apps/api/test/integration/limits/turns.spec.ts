@@ -6,7 +6,7 @@ import { until } from '@spool/test-bed/support/eventually.js';
 import { hourMs, leasesOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 import { Database } from '../../../src/database/database.js';
 import { WorkerCalls } from '../../../src/core/claim/worker-calls.js';
-import { TypeFilter } from '../../../src/core/transaction/type-scans.js';
+import { TypeFilter } from '../../../src/core/claim/type-filter.js';
 import { readNotes, untilNotes } from '../../support/turn-notes.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
@@ -21,6 +21,8 @@ const databaseOf = ({ application }) => application.app.get(Database);
 const ofQueue = "limit_key = '' AND queue_id = (SELECT id FROM queues WHERE name = ?)";
 const report = { type: 'report', limitKey: 'a' };
 const mail = { type: 'mail', limitKey: 'a' };
+/** A replica whose callers are kept out by a limit sends this statement only to search for their tasks. */
+const searchStatement = /INDEX \(tasks_by_type\)/;
 const oneSlot = { maxInProgress: 1 };
 
 /** Makes a queue whose limit is filled with reports, and has more reports waiting. */
@@ -55,7 +57,7 @@ const exchange = async (queue, task) => {
 
 /** Waits until the other replica has searched the queue a few more times. */
 const untilSearched = async () => {
-  const searches = countStatements(databaseOf(sibling), /AS is_suspect/);
+  const searches = countStatements(databaseOf(sibling), searchStatement);
   await until('further searches', () => searches() > 10);
 };
 
@@ -106,7 +108,7 @@ describe('L9: a worker that waits at another replica', () => {
   it('gets a slot for a task behind the backlog of a paused key, which causes no note', async () => {
     const { queue, held } = await fill(oneSlot);
     await here.call('POST', `/v1/queues/${queue}/overrides/pause`, { limitKey: 'paused' });
-    await here.enqueueBatch(queue, repeat(300, { ...mail, priority: 0, limitKey: 'paused' }));
+    await here.enqueueBatch(queue, repeat(1_000, { ...mail, priority: 0, limitKey: 'paused' }));
     const waiting = await wait(queue, ['mail']);
     await untilSearched();
     expect(await readNotes(spool, queue)).toEqual([]);
@@ -115,6 +117,22 @@ describe('L9: a worker that waits at another replica', () => {
     await untilNotes(spool, queue);
 
     expect([await exchange(queue, held), (await waiting.task).id]).toEqual([undefined, id]);
+  });
+
+  it('gets a slot for a task behind the backlog of a full key, which is not parked', async () => {
+    const { queue, held } = await fill({ maxInProgress: 2 }, 1);
+    await here.enqueueBatch(queue, repeat(2, { ...report, limitKey: 'b' }));
+    const other = await here.takeOne(queue, { types: ['report'] });
+    await here.enqueueBatch(queue, repeat(1_000, mail));
+    await here.putQueue(queue, { keepaliveTimeoutMs: hourMs, limits: { maxInProgress: 2, perKey: oneSlot } });
+    const { id } = await here.enqueue(queue, { ...mail, limitKey: 'c' });
+    const waiting = await wait(queue, ['mail']);
+    await untilNotes(spool, queue, 2);
+    expect([held.limitKey, await exchange(queue, other), (await waiting.task).id]).toEqual([
+      'a',
+      undefined,
+      id,
+    ]);
   });
 
   it('keeps no slot for a less urgent task, or for a key that is full itself', async () => {
@@ -207,7 +225,7 @@ describe('L9: workers of one type', () => {
 
   it('search for nothing while they have the queue to themselves', async () => {
     const { queue } = await fill(oneSlot);
-    const searches = countStatements(databaseOf(sibling), /AS is_suspect/);
+    const searches = countStatements(databaseOf(sibling), searchStatement);
     const polls = countStatements(databaseOf(sibling), /queue_id, turns FROM rate_buckets/);
     await wait(queue, ['report']);
     await until('ten polls', () => polls() > 10);

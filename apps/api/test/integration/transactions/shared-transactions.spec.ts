@@ -19,7 +19,7 @@ import { productionTimes, setUpTimers, steadyTransactions } from '@spool/test-be
 import { Poller, pollEveryMs } from '../../../src/core/long-poll/poller.js';
 import { QueueBookmark } from '../../../src/store/claim/bookmarks.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
-import { exactTasks } from '../../../src/core/transaction/type-scans.js';
+import { exactTasks } from '../../../src/core/claim/type-filter.js';
 import { UrgentDatabase } from '../../../src/database/database.js';
 import { PipelinedSession } from '../../../src/database/pipelined-session.js';
 import { ExpireLeases } from '../../../src/features/leases/expire-leases.job.js';

@@ -1,0 +1,201 @@
+// @slow It enqueues tens of thousands of tasks.
+import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import fc from 'fast-check';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { countStatements, readRows } from '@spool/test-bed/support/database-faults.js';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
+import { hourMs, idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
+import { TypeFilter } from '../../../src/core/claim/type-filter.js';
+import { Database } from '../../../src/database/database.js';
+import { ParkBacklogs } from '../../../src/features/leases/park-backlogs.job.js';
+import { firstPosition } from '../../../src/store/claim/ready-index.js';
+import { selectRange } from '../../../src/store/claim/ready-ranges.js';
+import { ReadyReader } from '../../../src/store/claim/ready-reader.js';
+import { findQueue } from '../../../src/store/queues/queues.js';
+import { countReads, explain } from '../../support/query-plan.js';
+
+const { spool, sibling, here, elsewhere } = setUpReplicas();
+
+beforeAll(() => stopJobs(spool.application, ParkBacklogs));
+afterEach(() => expectConsistent(spool));
+
+const at = (msAgo) => new Date(Date.now() - msAgo).toISOString();
+const typesOf = (count) => Array.from({ length: count }, (_, index) => `type-${index}`);
+const idOf = async (queue) => (await spool.database.read((sql) => findQueue(sql, queue))).id;
+const pause = (queue, limitKey) => here.call('POST', `/v1/queues/${queue}/overrides/pause`, { limitKey });
+
+const fill = async (queue, count, taskOf) => {
+  for (let first = 0; first < count; first += 1_000) {
+    const length = Math.min(1_000, count - first);
+    await here.enqueueBatch(
+      queue,
+      Array.from({ length }, (_, index) => taskOf(first + index)),
+    );
+  }
+};
+
+const countParked = async (queue) => {
+  const select = "SELECT /* scan: a test */ COUNT(*) AS tasks FROM tasks WHERE queue_id = ? AND lane > ''";
+  return Number((await readRows(spool, select, [await idOf(queue)]))[0].tasks);
+};
+
+const searchOf = async (queue, entries, filter) => ({
+  queueId: await idOf(queue),
+  lane: '',
+  after: firstPosition,
+  entries,
+  filter,
+});
+
+/** Runs a search, and counts the entries and rows that the server hands to the statement. */
+const search = (request) =>
+  spool.database.read(async (sql) => {
+    const before = await countReads(sql);
+    const found = await new ReadyReader(sql).search(request);
+    return { ids: idsOf(found), reads: (await countReads(sql)) - before };
+  });
+
+describe('A search for ready tasks', () => {
+  it.each([1, 3, 200])(
+    'of %i types reads no more behind 5,000 other tasks than behind 500',
+    async (count) => {
+      const queue = await here.makeQueue();
+      const { id } = await here.enqueue(queue, { type: 'type-0' });
+      const request = await searchOf(queue, 10, { types: new TypeFilter(typesOf(count)) });
+      const inFront = (index) =>
+        index % 5 > 0
+          ? { type: 'report', scheduledAt: at(hourMs) }
+          : { type: 'type-0', scheduledAt: at(-hourMs) };
+      await fill(queue, 500, inFront);
+      const short = await search(request);
+      await fill(queue, 4_500, inFront);
+      const long = await search(request);
+      expect([short.ids, long.ids]).toEqual([[id], [id]]);
+      expect(long.reads).toBeLessThanOrEqual(1.1 * short.reads);
+    },
+  );
+
+  it('reads each kind of range from its index in order, and passes a refused key there', async () => {
+    const queue = await here.makeQueue();
+    await fill(queue, 2_000, () => ({ type: 'mail', limitKey: 'paused' }));
+    const { id } = await here.enqueue(queue, { type: 'mail', limitKey: 'other' });
+    const request = await searchOf(queue, 1, {
+      refusedKeys: ['paused'],
+      skipsExpired: true,
+      skipsSuspects: true,
+    });
+    for (const type of [undefined, 'mail']) {
+      const [text, parameters] = selectRange({ ...request, type, after: { rank: 1, id: '1' } }, 0);
+      const plan = await spool.database.read((sql) => explain(sql, { text, parameters }));
+      const index = type === undefined ? 'tasks_ready' : 'tasks_by_type';
+      expect(plan).toEqual({ sorts: false, steps: [{ table: 't', isFullScan: false, index }] });
+      const { ids, reads } = await search({ ...request, type });
+      expect([ids, reads < 100]).toEqual([[id], true]);
+    }
+  });
+
+  it('finds the first tasks of any set of types in queue order', async () => {
+    const types = [null, ...typesOf(30)];
+    const seed = Number(process.env.SPOOL_TEST_SEED ?? 1);
+    const task = fc.record({
+      type: fc.constantFrom(...types),
+      priority: fc.constantFrom(3, 5),
+      age: fc.nat(20),
+    });
+    const given = fc.sample(task, { seed, numRuns: 400 });
+    const queue = await here.makeQueue();
+    const dayAgoMs = Date.now() - 24 * hourMs;
+    const tasks = await here.enqueueBatch(queue, [
+      ...repeat(300, { type: 'report', priority: 0 }),
+      // One type has all of the first places.
+      ...repeat(60, { type: 'type-0', priority: 1 }),
+      ...given.map(({ type, priority, age }) => ({
+        ...(type !== null && { type }),
+        priority,
+        scheduledAt: new Date(dayAgoMs - age).toISOString(),
+      })),
+    ]);
+    const inOrder = tasks.toSorted(
+      (left, right) =>
+        left.priority - right.priority ||
+        left.scheduledAt.localeCompare(right.scheduledAt) ||
+        left.id - right.id,
+    );
+    const requests = fc.tuple(fc.subarray(types, { minLength: 1 }), fc.integer({ min: 1, max: 150 }));
+    for (const [wanted, entries] of fc.sample(requests, { seed, numRuns: 40 })) {
+      const { ids } = await search(await searchOf(queue, entries, { types: new TypeFilter(wanted) }));
+      expect(ids).toEqual(idsOf(inOrder.filter(({ type }) => wanted.includes(type)).slice(0, entries)));
+    }
+  });
+});
+
+describe('A backlog of another type', () => {
+  it.each([1, 3, 200])('hides no old task of another replica from a worker for %i types', async (count) => {
+    const [queue, types] = [await here.makeQueue(), typesOf(count)];
+    await fill(queue, 2_000, () => ({ type: 'report', scheduledAt: at(2 * hourMs) }));
+    await here.enqueue(queue, { type: 'report' });
+    const waiting = elsewhere.dequeue(queue, { types, waitMs: 20_000 });
+    await untilWaiting(sibling, queue, 1, types);
+    const { id } = await here.enqueue(queue, { type: types.at(-1), scheduledAt: at(hourMs) });
+    expect(idsOf(await waiting)).toEqual([id]);
+  });
+
+  it('in 1,500 lanes costs a claim only the first of these lanes', async () => {
+    const queue = await here.makeQueue({ limits: { perKey: { maxInProgress: 1 } } });
+    await fill(queue, 3_000, (index) => ({ type: 'report', limitKey: `key-${Math.floor(index / 2)}` }));
+    await fill(queue, 2_000, (index) => ({ type: 'mail', limitKey: index < 1_000 ? 'a' : 'b' }));
+    await here.complete(await here.dequeue(queue, { types: ['mail'], max: 2 }));
+    const reads = countStatements(
+      spool.application.app.get(Database),
+      /AS part, .*limit_key\s+FROM tasks t/s,
+    );
+    const tasks = await here.dequeue(queue, { types: ['mail'], max: 3 });
+    expect(tasks.map(({ limitKey }) => limitKey)).toEqual(['a', 'b']);
+    expect(reads()).toBeLessThan(15);
+  });
+});
+
+describe('A backlog of refused tasks', () => {
+  it.each([
+    [{}, undefined],
+    [{ maxInProgress: 10 }, ['mail']],
+  ])('under %j is passed by claims for %j, and parked by the job', async (limits, types) => {
+    const queue = await here.makeQueue({ limits });
+    await fill(queue, 3_000, () => ({ type: 'mail', limitKey: 'paused' }));
+    const others = idsOf(await here.enqueueBatch(queue, repeat(4, { type: 'mail', limitKey: 'other' })));
+    await pause(queue, 'paused');
+
+    expect(idsOf(await here.dequeue(queue, { types, max: 2 }))).toEqual(others.slice(0, 2));
+    expect(idsOf(await here.dequeue(queue, { types, max: 1 }))).toEqual(others.slice(2, 3));
+    expect(await countParked(queue)).toBeLessThan(600);
+
+    await until('a parked backlog', async () => {
+      await spool.application.app.get(ParkBacklogs).run();
+      return (await countParked(queue)) === 3_000;
+    });
+    expect(idsOf(await here.dequeue(queue, { types, max: 5 }))).toEqual(others.slice(3));
+  });
+
+  it('starts in its order when its key is resumed before it is parked', async () => {
+    const queue = await here.makeQueue();
+    const ids = idsOf(await here.enqueueBatch(queue, repeat(1_000, { limitKey: 'paused' })));
+    await pause(queue, 'paused');
+    expect(await here.dequeue(queue)).toEqual([]);
+    await here.call('POST', `/v1/queues/${queue}/overrides/resume`, { limitKey: 'paused' });
+    const tasks = [
+      ...(await here.dequeue(queue, { max: 300 })),
+      ...(await here.dequeue(queue, { max: 300 })),
+    ];
+    expect(idsOf(tasks)).toEqual(ids.slice(0, 600));
+  });
+
+  it('of 20,000 full keys is parked by claims alone @nightly', async () => {
+    const queue = await here.makeQueue({ keepaliveTimeoutMs: hourMs });
+    await fill(queue, 40_000, (index) => ({ limitKey: `key-${index % 20_000}` }));
+    for (let left = 20_000; left > 0;) left -= (await here.dequeue(queue, { max: 500 })).length;
+    await here.putQueue(queue, { limits: { perKey: { maxInProgress: 1 } } });
+    const { id } = await here.enqueue(queue, { limitKey: 'free' });
+    expect(idsOf(await here.dequeue(queue))).toEqual([id]);
+  }, 180_000);
+});
