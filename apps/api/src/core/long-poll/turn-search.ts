@@ -2,13 +2,12 @@
 import { comparePositions, maxNotes, splitRank, type WantedTask } from '@spool/thread-engine';
 import { firstPosition } from '../../store/claim/ready-index.js';
 import type { FoundEntry, ReadyFilter } from '../../store/claim/ready-ranges.js';
-import { maxRefusedKeys } from '../../store/claim/ready-search.js';
 import { findParked, lanesPerPage, walkLanes } from '../claim/open-lanes.js';
 import { admit, type QueueRoom } from '../claim/rooms.js';
 
 /** More tasks are checked than can get a note, because a note that has ended makes room for another. */
 const maxTasks = 5 * maxNotes.ofTypes;
-const pages = { most: 10, firstEntries: maxNotes.ofTypes, laterEntries: 500 } as const;
+const pages = { most: 10, firstEntries: maxNotes.ofTypes, laterEntries: 500, refusedKeys: 1_000 } as const;
 
 /**
  * Returns the tasks in queue order. A shallow search reads only the first tasks of the main lane, where urgent tasks
@@ -38,9 +37,7 @@ const findInMainLane = async (
     [...firstOfKey.values()].filter(({ limitKey }) => limitKey === null || !room.isKeyPaused(limitKey));
   let [after, entries] = [firstPosition, room.dependsOnKeys ? pages.firstEntries : 1];
   for (let page = 0; page < maxPages && unpaused().length < maxTasks; page += 1) {
-    const refusedKeys = [...firstOfKey.keys()]
-      .flatMap((key) => key ?? [])
-      .slice(0, maxRefusedKeys(filter.types));
+    const refusedKeys = [...firstOfKey.keys()].flatMap((key) => key ?? []).slice(0, pages.refusedKeys);
     const search = { queueId: queue.id, lane: '', after, entries, filter: { refusedKeys, ...filter } };
     const tasks = await reader.search(search);
     for (const task of tasks) if (!firstOfKey.has(task.limitKey)) firstOfKey.set(task.limitKey, task);

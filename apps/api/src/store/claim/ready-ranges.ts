@@ -1,5 +1,5 @@
 /** The statements of a search for ready tasks (see `ready-search.ts`). None of them takes a lock. */
-import { comparePositions, suspectLapses } from '@spool/thread-engine';
+import { comparePositions, type ReadyPosition, suspectLapses } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { textOrNull } from '../sql/column-values.js';
 import { rowTable, sortedBytes } from '../sql/key-lists.js';
@@ -19,7 +19,7 @@ import {
   type ReadyStep,
   type WantedTypes,
 } from './ready-index.js';
-import { rowsOfSteps } from './ready-steps.js';
+import { rowsOfSteps, typeCondition } from './ready-steps.js';
 
 /** The ready tasks that a search wants. */
 export interface ReadyFilter {
@@ -35,6 +35,9 @@ export interface ReadyFilter {
 export interface ReadyRange extends ReadyStep {
   readonly lane: string;
   readonly filter: ReadyFilter;
+  /** If set, the range has any `entries` tasks of these types instead of the first. */
+  readonly list?: readonly (string | null)[];
+  readonly before?: ReadyPosition | undefined;
 }
 
 export interface FoundEntry extends ReadyEntry {
@@ -49,8 +52,8 @@ interface FoundRow extends PositionRow {
   limit_key: Buffer | null;
 }
 
-export const isOfType = (type: string | null): Condition =>
-  type === null ? ['type IS NULL'] : ['type = ?', Buffer.from(type, 'utf8')];
+const isBeforePosition =
+  '(ready_priority < ? OR ready_priority = ? AND ready_at <= ? AND (ready_at < ? OR ready_at = ? AND id < ?))';
 
 const passedConditions = ({ skipsSuspects, skipsExpired, refusedKeys = [] }: ReadyFilter): Condition[] => {
   const conditions: Condition[] = [];
@@ -64,7 +67,7 @@ const passedConditions = ({ skipsSuspects, skipsExpired, refusedKeys = [] }: Rea
 
 /** The ORDER BY names neither `type` nor `lane`, because the servers would then sort the whole range. */
 export const selectRange = (range: ReadyRange, part: number): Prepared => {
-  const { queueId, type, lane, bookmark, after, filter } = range;
+  const { queueId, type, list, lane, before, bookmark, after, filter } = range;
   const passed = passedConditions(filter);
   const conditions: Condition[] = [
     // The server tests the conditions in this order, so a passed entry costs only the first.
@@ -73,15 +76,17 @@ export const selectRange = (range: ReadyRange, part: number): Prepared => {
     // Only the main lane has tasks that are not ready.
     [lane === '' ? `${everyPriority} AND ${isDue}` : isDue],
   ];
-  if (type !== undefined) conditions.push(isOfType(type));
+  const types = type === undefined ? list : [type];
+  if (types !== undefined) conditions.push(typeCondition(types));
+  if (before !== undefined) conditions.push([isBeforePosition, ...positionValues(before)]);
   if (bookmark !== undefined) conditions.push([isAtBookmark, ...bookmark.map((atMs) => new Date(atMs))]);
   if (after !== firstPosition) conditions.push([isAfterPosition, ...positionValues(after)]);
   const scan =
     passed.length > 0 ? '/* scan: refused keys until they are parked, suspects, expired tasks */' : '';
   return [
     `(SELECT ${scan} ? AS part, ${positionColumns}, payload_bytes, type, limit_key
-      FROM tasks t FORCE INDEX (${type === undefined ? 'tasks_ready' : 'tasks_by_type'})
-      WHERE ${whereOf(conditions)} ORDER BY ${positionColumns} LIMIT ?)`,
+      FROM tasks t FORCE INDEX (${types === undefined ? 'tasks_ready' : 'tasks_by_type'})
+      WHERE ${whereOf(conditions)} ${list === undefined ? `ORDER BY ${positionColumns}` : ''} LIMIT ?)`,
     [part, ...valuesOf(conditions), range.entries],
   ];
 };
@@ -104,7 +109,10 @@ const selectPresent = `
   SELECT j.place FROM ${rowTable({ place: 'INT', hex: 'VARCHAR(800) CHARACTER SET ascii' })} j WHERE (
     SELECT t.id FROM tasks t FORCE INDEX (tasks_by_type) WHERE t.queue_id = ? AND t.type = UNHEX(j.hex) LIMIT 1) > 0`;
 
-/** Leaves out the named types that have no live task in a queue. A lookup of a type is far cheaper than its range. */
+/**
+ * Leaves out the named types that have no live task in a queue. The range of each such type would run on through the
+ * deleted entries of the next type (see `leases/stoppers.ts`), whereas this lookup ends at once.
+ */
 export const findPresentTypes = async (
   sql: Sql,
   queueId: number,

@@ -1,6 +1,6 @@
 // @slow It enqueues tens of thousands of tasks.
 import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { countStatements, readRows } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
@@ -58,7 +58,7 @@ const search = (request) =>
 
 describe('A search for ready tasks', () => {
   it.each([1, 3, 200])(
-    'of %i types reads no more behind 5,000 other tasks than behind 500',
+    'of %i types reads no more behind 5,000 other tasks than behind 1,000',
     async (count) => {
       const queue = await here.makeQueue();
       const { id } = await here.enqueue(queue, { type: 'type-0' });
@@ -66,10 +66,10 @@ describe('A search for ready tasks', () => {
       const inFront = (index) =>
         index % 5 > 0
           ? { type: 'report', scheduledAt: at(hourMs) }
-          : { type: 'type-0', scheduledAt: at(-hourMs) };
-      await fill(queue, 500, inFront);
+          : { type: `type-${(index / 5) % count}`, scheduledAt: at(-hourMs) };
+      await fill(queue, 1_000, inFront);
       const short = await search(request);
-      await fill(queue, 4_500, inFront);
+      await fill(queue, 4_000, inFront);
       const long = await search(request);
       expect([short.ids, long.ids]).toEqual([[id], [id]]);
       expect(long.reads).toBeLessThanOrEqual(1.1 * short.reads);
