@@ -127,6 +127,18 @@ describe('Two replicas with bookmarks', () => {
     expect(idsOf(await waiting)).toEqual([id]);
   });
 
+  it.each([1, 3, 200])('hand a task behind a backlog to a caller for %i types', async (count) => {
+    const queue = await bookmarkedQueue();
+    const types = Array.from({ length: count }, (_, index) => `type-${index}`);
+    await here.enqueueBatch(queue, repeat(200, { type: 'report' }));
+    const waiting = elsewhere.dequeue(queue, { waitMs: 20_000, max: 200, types });
+    const tasks = await here.enqueueBatch(
+      queue,
+      types.toReversed().map((type) => ({ type })),
+    );
+    expect(idsOf(await waiting)).toEqual(idsOf(tasks));
+  });
+
   it('keep the order of a thread through a retry, a hold and an arrival at the other replica', async () => {
     const queue = await bookmarkedQueue({ retryOrder: 'block', backoff: noBackoff });
     const threadId = freshName('thread');

@@ -306,7 +306,7 @@ it.each([
       await calls.call('PATCH', `/v1/tasks/${moved}`, { scheduledAt: '2002-01-01T00:00:00.000Z' });
       await calls.delete([gone]);
     };
-    const database = overtaken(/SELECT ready_priority, ready_at, id, payload_bytes/, overtake);
+    const database = overtaken(/ ready_priority, ready_at, id, payload_bytes/, overtake);
     const transactions = new TaskTransactions(database, new Notifier(), new QueueStatsRecorder(database));
     // From a bookmark, the read and the lock are two statements on every server.
     const record = await spool.database.read((sql) => findQueue(sql, queue));

@@ -424,7 +424,7 @@ it('L3: a dequeue passes a thousand locked tasks of a lane in a few rounds', asy
   const ids = idsOf(await enqueueParked(queue, repeat(999, { limitKey: 'a' })));
   const lockAllButLast = `SELECT 1 FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (${ids.slice(0, -1).join()}) FOR UPDATE`;
   const other = await holdOpen(spool, lockAllButLast, []);
-  const reads = countStatements(spool.database, /payload_bytes FROM tasks .* AND lane = \?/);
+  const reads = countStatements(spool.database, /payload_bytes, type, limit_key\s+FROM tasks/);
   expect(idsOf(await here.dequeue(queue, { max: 1 }).finally(() => other.end()))).toEqual(ids.slice(-1));
   expect(reads()).toBeGreaterThan(1);
   expect(reads()).toBeLessThan(40);
@@ -478,19 +478,15 @@ it('R15: a parked task is counted and listed as scheduled after the clock steps 
   });
 });
 
-it('L3: a dequeue reaches another key behind more tasks than one claim parks, and later claims park the rest', async () => {
+it('L3: a dequeue reaches another key behind more tasks than one claim parks, and a job parks the rest', async () => {
   timers.set(steadyTransactions);
   const queue = await makeQueue();
-  for (let batch = 0; batch < 6; batch += 1)
+  for (let batch = 0; batch < 2; batch += 1)
     await here.enqueueBatch(queue, repeat(1_000, { limitKey: 'a', payload: 'a' }));
   await here.enqueue(queue, { limitKey: 'b', payload: 'b' });
   await patchLimits(queue, oneEach);
-  const parkings = countStatements(spool.database, /SET t.lane = t.limit_key/);
-  // A claim that has a task passes a thousand others at most, so the second key gets its task from the next claim.
-  expect([await take(queue), await take(queue)]).toEqual([['a'], ['b']]);
-  expect(parkings()).toBeLessThanOrEqual(4);
-  expect(await take(queue)).toEqual([]);
+  expect([await take(queue), await take(queue)]).toEqual([['a', 'b'], []]);
   const unparked =
     "tasks WHERE queue_id = (SELECT id FROM queues WHERE name = ?) AND lane = '' AND ready_at IS NOT NULL";
-  expect(await countRows(spool, unparked, [queue])).toBe(0);
+  await until('a parked backlog', async () => (await countRows(spool, unparked, [queue])) === 0);
 });

@@ -19,7 +19,6 @@ import { productionTimes, setUpTimers, steadyTransactions } from '@spool/test-be
 import { Poller, pollEveryMs } from '../../../src/core/long-poll/poller.js';
 import { QueueBookmark } from '../../../src/store/claim/bookmarks.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
-import { exactTasks } from '../../../src/core/claim/type-filter.js';
 import { UrgentDatabase } from '../../../src/database/database.js';
 import { PipelinedSession } from '../../../src/database/pipelined-session.js';
 import { ExpireLeases } from '../../../src/features/leases/expire-leases.job.js';
@@ -292,14 +291,14 @@ describe('Claims of several queues', () => {
     expect([...results[2], ...results[5]]).toEqual([ids[2][0]]);
   });
 
-  it('leave a long walk past other types to a transaction of its own', async () => {
+  it('share a transaction behind a backlog of another type', async () => {
     const [long, ...others] = await makeQueues({}, {}, {});
-    await fill([long], repeat(exactTasks));
+    await fill([long], repeat(1_000));
     const ids = await fill([long, ...others], [{ type: 'rare' }]);
     const { results, callers } = await together(() =>
       [long, ...others].map((queue) => exchange(queue, { dequeue: { types: ['rare'] } })),
     );
-    expect([results, callers]).toEqual([ids, [3, 2, 1]]);
+    expect([results, callers]).toEqual([ids, [3]]);
   });
 
   it.each([{}, { limits: { maxInProgress: 1_000 } }])(
