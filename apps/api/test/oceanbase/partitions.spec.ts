@@ -70,7 +70,7 @@ describe('On OceanBase', () => {
       dequeue: await partitionsWrittenBy('dequeue', async () => (task = await here.takeOne(queue))),
       complete: await partitionsWrittenBy('settle', () => here.complete([task])),
     };
-    expect(written).toEqual({ enqueue: [7], dequeue: [5], complete: [9] });
+    expect(written).toEqual({ enqueue: [8], dequeue: [6], complete: [10] });
   });
 
   it('a key is rotated with an overlap of more than 2^31 microseconds', async () => {

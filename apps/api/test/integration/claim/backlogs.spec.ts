@@ -5,6 +5,7 @@ import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { countStatements, readRows } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
+import { isOceanBase } from '@spool/test-bed/support/spool.js';
 import { hourMs, idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 import { TypeFilter } from '../../../src/core/claim/type-filter.js';
 import { Database } from '../../../src/database/database.js';
@@ -56,6 +57,15 @@ const search = (request) =>
     return { ids: idsOf(found), reads: (await countReads(sql)) - before };
   });
 
+/** OceanBase draws a plan as text. It also does not count the rows that a session reads. */
+const planOf = async (text, parameters) => {
+  if (!isOceanBase()) return await spool.database.read((sql) => explain(sql, { text, parameters }));
+  const plan = JSON.stringify(await readRows(spool, `EXPLAIN ${text}`, parameters));
+  const scans = [...plan.matchAll(/TABLE (RANGE|FULL) SCAN *\|(\w+)(?:\((\w+)\))?/g)];
+  const steps = scans.map(([, kind, table, index]) => ({ table, isFullScan: kind === 'FULL', index }));
+  return { sorts: plan.includes('SORT'), steps };
+};
+
 describe('A search for ready tasks', () => {
   it.each([1, 3, 200])(
     'of %i types reads no more behind 5,000 other tasks than behind 1,000',
@@ -87,7 +97,7 @@ describe('A search for ready tasks', () => {
     });
     for (const type of [undefined, 'mail']) {
       const [text, parameters] = selectRange({ ...request, type, after: { rank: 1, id: '1' } }, 0);
-      const plan = await spool.database.read((sql) => explain(sql, { text, parameters }));
+      const plan = await planOf(text, parameters);
       const index = type === undefined ? 'tasks_ready' : 'tasks_by_type';
       expect(plan).toEqual({ sorts: false, steps: [{ table: 't', isFullScan: false, index }] });
       const { ids, reads } = await search({ ...request, type });
