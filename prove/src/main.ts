@@ -20,6 +20,7 @@ import { writeDocument } from './report.js';
 import { run, type StageRun } from './run.js';
 import { snapshotStage } from './faults/snapshot-stage.js';
 import { reasonUndecided, type Stage, type Verdict, verdictOf } from './stage.js';
+import { backlogsStage } from './traffic/backlog-traffic.js';
 import { quietQueuesStage } from './traffic/quiet-traffic.js';
 import { stepsStage } from './faults/steps-stage.js';
 import { suspectsStage } from './traffic/suspect-traffic.js';
@@ -35,6 +36,7 @@ const stages: readonly Stage[] = [
   steadyTraffic,
   shortFaultsStage,
   quietQueuesStage,
+  backlogsStage,
   limitsStage,
   hotThreadsStage,
   stepsStage,

@@ -122,6 +122,18 @@ export const featureControls: readonly Control[] = [
     workload: 'overrides',
   },
   {
+    name: 'a claim that passes a long backlog takes a task of another paused key',
+    layers: wrongApi(
+      'core/claim/parking.js',
+      '(await admit(selection, tasks)).length === tasks.length',
+      'true',
+    ),
+    reason: /^L10: .* was paused/,
+    trouble: 'none',
+    workload: 'backlogs',
+    needsMinutes: true,
+  },
+  {
     name: 'the own slots of a key are ignored',
     layers: wrongEngine('override.js', 'own.maxInProgress ?? perKey.maxInProgress', 'perKey.maxInProgress'),
     reason: /^L11: .* leases/,
@@ -362,6 +374,18 @@ export const featureControls: readonly Control[] = [
     reason: /^model: [^]*was handed out, the model says/,
     trouble: 'none',
     workload: 'commands',
+  },
+  {
+    name: 'a search ignores a more urgent task of a second type',
+    layers: wrongApi(
+      'store/claim/ready-search.js',
+      'const last = firstOf(ranges)',
+      'ranges.sort((left, right)=>right.length - left.length).splice(1); const last = firstOf(ranges)',
+    ),
+    reason: /^R20: a worker got /,
+    trouble: 'none',
+    workload: 'backlogs',
+    needsMinutes: true,
   },
   {
     name: 'an enqueue gets no response',

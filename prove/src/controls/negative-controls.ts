@@ -4,6 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { canStartPair } from '@spool/test-bed/mysql-pair.js';
 import { createConnection } from 'mysql2/promise';
+import { BacklogTraffic } from '../traffic/backlog-traffic.js';
 import { QuietTraffic } from '../traffic/quiet-traffic.js';
 import { RecordingClient } from '../traffic/clients.js';
 import type { Control, Edit, Layer, Trouble } from './control.js';
@@ -211,9 +212,12 @@ const raceForSuspects = async (installation: Installation, seed: number): Promis
   return traffic.findings;
 };
 
-const runQuietly = (installation: Installation, seed: number): Promise<Finding[]> => {
+const minQuietCalls = 200;
+
+const runQuietly = (traffic: QuietTraffic): Promise<Finding[]> => {
   const untilMs = performance.now() + 2 * sliceMs;
-  return new QuietTraffic(installation, new Random(seed)).runWhile(() => performance.now() < untilMs);
+  // On a slow machine, enqueueing a backlog can take all of that time.
+  return traffic.runWhile(() => performance.now() < untilMs || traffic.rest.calls.length < minQuietCalls);
 };
 
 const awaitEarlyTasks = (installation: Installation, seed: number): Promise<Finding[]> =>
@@ -300,7 +304,10 @@ const runModified = async (
         return (await purgeWhile(installation, (calls) => calls < purgeCalls)).findings;
       if (workload === 'snapshot') return await runUnderSnapshot(installation, seed);
       if (workload === 'early-tasks') return await awaitEarlyTasks(installation, seed);
-      if (workload === 'quiet-queues') return await runQuietly(installation, seed);
+      if (workload === 'quiet-queues')
+        return await runQuietly(new QuietTraffic(installation, new Random(seed)));
+      if (workload === 'backlogs')
+        return await runQuietly(new BacklogTraffic(installation, new Random(seed)));
       if (workload === 'suspects') return await raceForSuspects(installation, seed);
       if (workload === 'bursts') return await runOn(installation, trouble, seed, onlyBursts);
       if (workload === 'limits') return await press(new LimitedTraffic(installation, new Random(seed)));

@@ -8,10 +8,9 @@ import { RestCaller } from '../rest-caller.js';
 import { goesOn, type Stage } from '../stage.js';
 import { ApiReader } from './clients.js';
 
-const queuesAtOnce = 4;
 const startOfWaitMs = 30;
 
-interface Task {
+export interface Task {
   readonly id: string;
   readonly payload: string;
   readonly leaseToken?: string;
@@ -35,11 +34,12 @@ const textOf = (tasks: readonly Task[]): string =>
 export class QuietTraffic {
   readonly findings: Finding[] = [];
   readonly rest: RestCaller;
+  protected readonly queuesAtOnce: number = 4;
   private queueCount = 0;
 
   constructor(
-    private readonly installation: Installation,
-    private readonly random: Random,
+    protected readonly installation: Installation,
+    protected readonly random: Random,
   ) {
     this.rest = new RestCaller(installation, random.fork());
   }
@@ -48,17 +48,20 @@ export class QuietTraffic {
     const isOpen = (): boolean => condition() && this.findings.length === 0;
     const run = async (): Promise<void> => {
       while (isOpen()) {
-        const queue = `quiet-${(this.queueCount += 1)}`;
-        await new ApiReader(this.installation).putQueue(queue, { keepaliveTimeoutMs: 600_000 });
         try {
-          while (isOpen()) await this.runThread(queue);
+          await this.runQueue(`quiet-${(this.queueCount += 1)}`, isOpen);
         } catch (error) {
           if (!(error instanceof QueueLost)) throw error;
         }
       }
     };
-    await Promise.all(Array.from({ length: queuesAtOnce }, run));
+    await Promise.all(Array.from({ length: this.queuesAtOnce }, run));
     return [...this.findings, ...this.rest.internalErrors];
+  }
+
+  protected async runQueue(queue: string, isOpen: () => boolean): Promise<void> {
+    await new ApiReader(this.installation).putQueue(queue, { keepaliveTimeoutMs: 600_000 });
+    while (isOpen()) await this.runThread(queue);
   }
 
   /** A worker waits for a thread of three tasks. Before any of them, an urgent task or a pause may get in the way. */
@@ -88,46 +91,58 @@ export class QuietTraffic {
     ];
   }
 
-  private async exchange(queue: string, held: readonly Task[]): Promise<Response> {
+  protected async exchange(
+    queue: string,
+    held: readonly Task[],
+    wanted: object = { max: 1 },
+  ): Promise<Response> {
     const complete = held.map(({ id, leaseToken }) => ({ id, leaseToken }));
-    const response = await this.post(queue, 'exchange', { complete, dequeue: { workerId: queue, max: 1 } });
+    const response = await this.post(queue, 'exchange', {
+      complete,
+      dequeue: { workerId: queue, ...wanted },
+    });
     if (response.complete?.some(({ status }) => status !== 'ok') === true)
       this.fail('R12', `the token of ${textOf(held)} was refused`);
     return response;
   }
 
-  private expect(rule: string, { tasks }: Response, expected: readonly Task[]): readonly Task[] {
+  protected expect(rule: string, { tasks }: Response, expected: readonly Task[]): readonly Task[] {
     if (textOf(tasks) !== textOf(expected))
       this.fail(rule, `a worker got ${textOf(tasks)} in place of ${textOf(expected)}`);
     return tasks;
   }
 
-  private fail(rule: string, text: string): never {
+  protected fail(rule: string, text: string): never {
     this.findings.push({ rule, text });
     throw new QueueLost();
   }
 
-  private async post(queue: string, path: string, body: object): Promise<Response> {
+  protected async post(queue: string, path: string, body: object): Promise<Response> {
     const response = await this.rest.post(`/v1/queues/${queue}/${path}`, body);
     if (response === undefined) throw new QueueLost();
     return response as Response;
   }
 }
 
-export const quietQueuesStage: Stage = {
-  name: 'quiet-queues',
-  description: 'Workers wait in nearly empty queues, beside urgent tasks and pauses, while COMMITs are cut.',
-  weight: 0.5,
-  minOperations: 200,
+/** Runs a quiet traffic on two replicas while COMMITs are cut. */
+export const quietStage = (Traffic: typeof QuietTraffic, stage: Omit<Stage, 'run'>): Stage => ({
+  ...stage,
   async run(context) {
     const installation = await context.open({ withProxies: true, replicas: 2 });
     const random = new Random(context.seed);
-    const traffic = new QuietTraffic(installation, random.fork());
+    const traffic = new Traffic(installation, random.fork());
     context.keep('calls', traffic.rest.calls);
     const [findings] = await Promise.all([
-      traffic.runWhile(() => goesOn(quietQueuesStage, context, traffic.rest.calls.length)),
+      traffic.runWhile(() => goesOn(stage, context, traffic.rest.calls.length)),
       injectAll([cutEitherSide], { installation, random }, context.deadlineMs),
     ]);
     return { counts: traffic.rest.counts, findings };
   },
-};
+});
+
+export const quietQueuesStage = quietStage(QuietTraffic, {
+  name: 'quiet-queues',
+  description: 'Workers wait in nearly empty queues, beside urgent tasks and pauses, while COMMITs are cut.',
+  weight: 0.5,
+  minOperations: 200,
+});
