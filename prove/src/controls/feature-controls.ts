@@ -377,11 +377,7 @@ export const featureControls: readonly Control[] = [
   },
   {
     name: 'a search ignores a more urgent task of a second type',
-    layers: wrongApi(
-      'store/claim/ready-search.js',
-      'const last = firstOf(ranges)',
-      'ranges.sort((left, right)=>right.length - left.length).splice(1); const last = firstOf(ranges)',
-    ),
+    layers: wrongApi('store/claim/ready-search.js', 'list.map((type)=>', 'list.slice(0, 1).map((type)=>'),
     reason: /^R20: a worker got /,
     trouble: 'none',
     workload: 'backlogs',

@@ -26,7 +26,7 @@ const waitForTask = async (dueInMs: number) => {
   };
   const parts = [
     { read },
-    { cache: { bookmarks: new Bookmarks() } },
+    { bookmarks: new Bookmarks() },
     { onReady: jest.fn(), onSlotFreed: jest.fn() },
     { dequeue: claim },
     { gauge: jest.fn() },

@@ -7,7 +7,7 @@ import type { LongBacklog } from '../../core/transaction/long-backlogs.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { ReadyReader } from '../../store/claim/ready-reader.js';
-import { isLimited, readQueues } from '../../store/queues/queues.js';
+import { isLimited, lockQueuesShared, readQueues } from '../../store/queues/queues.js';
 
 /** The claims of a limited queue wait for a batch, so a batch is small. */
 const entriesPerBatch = 500;
@@ -78,6 +78,8 @@ const parkBatch = async (
   const { sql, cache } = transaction;
   const queue = (await readQueues(sql, [queueId])).get(queueId);
   if (queue === undefined) return null;
+  // A queue without limits has no lock of them. This lock makes a resume wait for the batch instead.
+  if (!isLimited(queue)) await lockQueuesShared(sql, [queueId]);
   const rooms = await lockRooms(transaction, [{ queue, types: undefined }], true);
   const room = isLimited(queue) ? rooms.get(queueId) : unlimitedRoom(queue);
   if (room === undefined) return after;

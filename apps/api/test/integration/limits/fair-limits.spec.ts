@@ -3,10 +3,12 @@ import { afterEach, describe, expect, it } from '@jest/globals';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { byHand, countRows, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { hourMs, idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 import { setUpTimers, steadyTransactions } from '@spool/test-bed/support/timers.js';
 import { WorkerCalls } from '../../../src/core/claim/worker-calls.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
+import { ParkBacklogs } from '../../../src/features/leases/park-backlogs.job.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 const timers = setUpTimers();
@@ -105,6 +107,8 @@ describe('Keys that wait long for their rate', () => {
 });
 
 it('An idle worker causes no claim while only other types are parked, and gets a task that is parked behind those', async () => {
+  // The job would lock the limits of an earlier test's queue, which counts like a claim.
+  const startJob = await stopJobs(spool.application, ParkBacklogs);
   const queue = await makeQueue({ perKey: { maxInProgress: 2 } });
   for (const _ of [1, 2, 3]) await here.enqueueBatch(queue, repeat(1_000, bulk));
   await here.complete(await here.dequeue(queue, { max: 9 }));
@@ -114,6 +118,7 @@ it('An idle worker causes no claim while only other types are parked, and gets a
   const looks = countStatements(spool.database, /lanes_by_wait/);
   await until('ten looks for tasks', () => looks() > 10);
   expect(claims()).toBe(0);
+  startJob();
   const [, , mail] = await elsewhere.enqueueBatch(queue, [bulk, bulk, { ...bulk, type: 'mail' }]);
   expect((await waiting).id).toBe(mail.id);
 });
