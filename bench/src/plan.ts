@@ -157,6 +157,7 @@ export const plan: readonly PlannedWorkload[] = [
   { workload: 'waiting-keys', ...ofLimits },
   { workload: 'slow-rate', ...ofLimits },
   { workload: 'paused-customer', ...ofLimits },
+  { workload: 'obstacles', ...ofLimits },
   { workload: 'day', ...onRequest },
   { workload: 'day-completions', ...onRequest },
   { workload: 'day-scans', ...onRequest },

@@ -19,6 +19,7 @@ import { isolation } from './isolation.js';
 import { libraries } from './libraries.js';
 import { changedLimits, lockedLimits } from './limits/limit-rows.js';
 import { longestWaits } from './limits/longest-waits.js';
+import { obstacles } from './limits/obstacles.js';
 import { pausedCustomer } from './limits/paused-customer.js';
 import { slowRate, waitingKeys } from './limits/rates.js';
 import { otherTypes, takingTurns, urgentTasks } from './limits/task-types.js';
@@ -83,6 +84,7 @@ export const workloads = {
   'waiting-keys': onSpool(waitingKeys),
   'slow-rate': onSpool(slowRate),
   'paused-customer': onSpool(pausedCustomer),
+  obstacles: onSpool(obstacles),
   'large-key-tables': onSpool(largeKeyTables),
   'disk-space': onSpool(diskSpace),
   day: onDay(dayQuestions),

@@ -66,6 +66,7 @@ const behindBacklog = async (side: SpoolSide, count: number): Promise<WorkloadRu
 
 export const longestWaits: Workload<SpoolSide> = {
   question: 'How long does a type wait for its turn among four busy types, or behind a large backlog?',
+  answer: /^longest wait/,
   variants,
   async run(side, size, _endpoint, choice) {
     const runs: Record<string, WorkloadRun> = {};

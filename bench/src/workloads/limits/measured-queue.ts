@@ -3,6 +3,7 @@ import type { SpoolClient, WorkerTask } from '@spool/client';
 import { readNumber, withConnection } from '../../day/connection.js';
 import { Ledger } from '../../ledger.js';
 import { inTurn } from '../../sides/in-turn.js';
+import { JsonPoster } from '../../sides/json-poster.js';
 import { sendBatches } from '../../sides/side.js';
 import { type QueueSettings, type SpoolSide, taskInput } from '../../sides/spool-side.js';
 import { type BenchTask, readTask, TaskGenerator } from '../../task.js';
@@ -113,9 +114,16 @@ export class MeasuredQueue {
   }
 
   /** Takes tasks outside the record of starts. */
-  async dequeue(max: number) {
-    const request = { workerId: 'set-up', max, keepaliveTimeoutMs: 600_000 };
+  async dequeue(max: number, types?: string[]) {
+    const request = { workerId: 'set-up', max, types, keepaliveTimeoutMs: 600_000 };
     return (await this.side.client.tasks.dequeue(this.name, request)).tasks;
+  }
+
+  /** Pauses, resumes or limits one key. */
+  async override(action: 'pause' | 'resume' | 'set-limits', body: object): Promise<void> {
+    const { url, apiKey } = this.side.api;
+    const poster = new JsonPoster(`${url}/v1`, { authorization: `Bearer ${apiKey}` });
+    await poster.post(`/queues/${this.name}/overrides/${action}`, body, 200).finally(() => poster.close());
   }
 
   private startWorker({ replica, concurrency, type, handlerMs = 0 }: WorkerPlan): () => Promise<void> {

@@ -3,26 +3,22 @@
  * `threads`, each ten of them are a thread. The tasks of 100 other keys are behind them, and take 10 ms each.
  *
  * The rate of the other keys is measured right after the pause, and again when the paused tasks are parked. A queue without
- * the paused key gives the usual rate, before and after. The stall lasts from the pause until the other keys have started
- * a tenth of their tasks. The round is wrong if a task of the key starts during the pause,
- * or if a thread is out of order in the first seconds after the resume.
+ * the paused key gives the usual rate, before and after. The waits last from the pause until a task starts.
+ * The round is wrong if a task of the key starts during the pause, or if a thread is out of order in the first
+ * seconds after the resume.
  */
+import { setTimeout as pause } from 'node:timers/promises';
 import { ratioReading, type Reading, sized, tasksText } from '../../readings.js';
-import { JsonPoster } from '../../sides/json-poster.js';
 import type { SpoolSide } from '../../sides/spool-side.js';
 import { chosenOf, durationMsOf } from '../../variants.js';
-import { scaled, sideBySide, type Workload, type WorkloadRun } from '../workload.js';
+import { rateOf, scaled, sideBySide, type Workload, type WorkloadRun } from '../workload.js';
 import { MeasuredQueue, replicas } from './measured-queue.js';
 
 const limitKey = 'paused';
 const [concurrency, handlerMs] = [10, 10];
+const awaitedCount = 1_000;
 const workers = replicas.map((replica) => ({ replica, concurrency, handlerMs }));
 const shapes = ['no-threads', 'threads'] as const;
-
-const command = async ({ api }: SpoolSide, queue: string, action: 'pause' | 'resume'): Promise<void> => {
-  const poster = new JsonPoster(`${api.url}/v1`, { authorization: `Bearer ${api.apiKey}` });
-  await poster.post(`/queues/${queue}/overrides/${action}`, { limitKey }, 200).finally(() => poster.close());
-};
 
 const measure = async (
   side: SpoolSide,
@@ -32,7 +28,7 @@ const measure = async (
 ): Promise<WorkloadRun> => {
   const usualQueue = await MeasuredQueue.create(side, `${shape}-usual`, {});
   const queue = await MeasuredQueue.create(side, shape, {});
-  const most = (workers.length * concurrency * turnMs) / handlerMs;
+  const most = Math.max(awaitedCount, (workers.length * concurrency * turnMs) / handlerMs);
   const topUp = (one: MeasuredQueue) => one.topUp(most, (index) => ({ limitKey: `other-${index % 100}` }));
   const turn = async (one: MeasuredQueue, metric: string): Promise<Reading> => {
     await topUp(one);
@@ -49,20 +45,26 @@ const measure = async (
   await turn(usualQueue, 'warm-up');
   const before = await turn(usualQueue, 'as usual');
   await topUp(queue);
-  await command(side, queue.name, 'pause');
+  await queue.override('pause', { limitKey });
   const pausedAtMs = performance.now();
   await queue.enqueue(100, ofCustomer, 0);
-  const first = await turn(queue, 'right after the pause');
-  const tenth = Math.ceil(most / 10);
-  await queue.withWorkers(workers, () => queue.untilStarted(tenth));
-  const waitsMs = Array.from(queue.starts.values(), ({ atMs }) => atMs - pausedAtMs);
-  const stall: Reading = { metric: 'stall', unit: 'ms', value: Math.max(...waitsMs.slice(0, tenth)) };
+  const first = await queue.withWorkers(workers, async (): Promise<Reading> => {
+    await pause(turnMs);
+    const value = rateOf(queue.starts.size, performance.now() - pausedAtMs);
+    await queue.untilStarted(awaitedCount);
+    return { metric: 'right after the pause', unit: 'tasks/s', value };
+  });
+  const waitsMs = Array.from(queue.starts.values(), ({ atMs }) => atMs - pausedAtMs).slice(0, awaitedCount);
+  const waits: Reading[] = [
+    { metric: 'wait of the first other task', unit: 'ms', value: Math.min(...waitsMs) },
+    { metric: 'wait of the last of 1,000 other tasks', unit: 'ms', value: Math.max(...waitsMs) },
+  ];
   await queue.withWorkers([{ replica: 0, concurrency: 250 }], () => queue.untilBacklogStarted());
   await queue.park();
   const later = await turn(queue, 'later');
   const usual = { ...before, value: (before.value + (await turn(usualQueue, 'as usual')).value) / 2 };
   const handedOut = countStarted();
-  await command(side, queue.name, 'resume');
+  await queue.override('resume', { limitKey });
   const resumed: Reading = {
     metric: 'after the resume',
     unit: 'tasks/s',
@@ -71,7 +73,7 @@ const measure = async (
   const ratios = [first, later].map((one) => ratioReading(`${one.metric} ÷ usual`, one, usual));
   const duringPause: Reading = { metric: 'handed out during the pause', unit: 'tasks', value: handedOut };
   return {
-    readings: sized(tasksText(count), [usual, first, stall, later, ...ratios, duringPause, resumed]),
+    readings: sized(tasksText(count), [usual, first, ...waits, later, ...ratios, duringPause, resumed]),
     violations: [
       ...usualQueue.violations,
       ...queue.violations,
@@ -83,6 +85,7 @@ const measure = async (
 
 export const pausedCustomer: Workload<SpoolSide> = {
   question: 'Do the other customers keep their rate when a customer with a large backlog is paused?',
+  answer: /^(wait of|as usual,|later,)/,
   variants: shapes,
   async run(side, size, _endpoint, choice) {
     const runs: Record<string, WorkloadRun> = {};
