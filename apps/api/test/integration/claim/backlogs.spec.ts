@@ -3,10 +3,17 @@ import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import * as fc from 'fast-check';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { countStatements, readRows } from '@spool/test-bed/support/database-faults.js';
-import { until } from '@spool/test-bed/support/eventually.js';
+import { expireLeases, until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { isOceanBase } from '@spool/test-bed/support/spool.js';
-import { hourMs, idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
+import {
+  hourMs,
+  idsOf,
+  noBackoff,
+  repeat,
+  setUpReplicas,
+  untilWaiting,
+} from '@spool/test-bed/support/task-calls.js';
 import { TypeFilter } from '../../../src/core/claim/type-filter.js';
 import { Database } from '../../../src/database/database.js';
 import { ParkBacklogs } from '../../../src/features/leases/park-backlogs.job.js';
@@ -198,6 +205,18 @@ describe('A backlog of refused tasks', () => {
       ...(await here.dequeue(queue, { max: 300 })),
     ];
     expect(idsOf(tasks)).toEqual(ids.slice(0, 600));
+  });
+
+  it('hides no suspect that a worker may take (R33)', async () => {
+    const queue = await here.makeQueue({ backoff: noBackoff });
+    const suspects = idsOf(await here.enqueueBatch(queue, repeat(2, { limitKey: 'other' })));
+    for (let crash = 0; crash < 4; crash += 1)
+      await expireLeases(spool, idsOf(await here.dequeue(queue, { workerId: `crash-${crash}`, max: 2 })));
+    await here.enqueueBatch(queue, repeat(1_000, { limitKey: 'paused', priority: 0 }));
+    const { id } = await here.enqueue(queue, { limitKey: 'other', priority: 1 });
+    await pause(queue, 'paused');
+    expect(idsOf(await here.dequeue(queue, { max: 1 }))).toEqual([id]);
+    expect(idsOf(await here.dequeue(queue, { workerId: 'healthy', max: 5 }))).toEqual(suspects.slice(0, 1));
   });
 
   it('of 20,000 full keys is parked by claims alone @nightly', async () => {
