@@ -11,9 +11,11 @@ import { isLimited, lockQueuesShared, readQueues } from '../../store/queues/queu
 
 /** The claims of a limited queue wait for a batch, so a batch is small. */
 const entriesPerBatch = 500;
+/** After a round of batches, the job rests for this part of the round's time. */
+const restFactor = 0.2;
 /**
- * The job begins slowly, so that the processor first serves the tasks that wait behind the backlog. Later, it rests as
- * long as it works.
+ * The job begins slowly for a paused key, so that the processor first serves the tasks behind its backlog. A key that
+ * is only full gets no slow start, because its own tasks are slow until they are parked.
  */
 const slowStart = { forMs: 10_000, restFactor: 8 } as const;
 const longestRestMs = 1_000;
@@ -36,45 +38,49 @@ export class ParkBacklogs implements Job {
   async run(): Promise<void> {
     const { longBacklogs } = this.transactions.cache;
     const startedAtMs = performance.now();
+    let factor: number = slowStart.restFactor;
     try {
-      for (const [queueId, backlog] of Array.from(longBacklogs)) await this.parkMore(queueId, backlog);
+      for (const [queueId, backlog] of Array.from(longBacklogs)) {
+        const isPaused = await this.parkMore(queueId, backlog);
+        if (!isPaused || startedAtMs - backlog.sinceMs >= slowStart.forMs) factor = restFactor;
+      }
     } finally {
       if (longBacklogs.size > 0) {
-        const isStarting = [...longBacklogs.values()].every(
-          ({ sinceMs }) => startedAtMs - sinceMs < slowStart.forMs,
-        );
-        await pause(
-          Math.min(
-            longestRestMs,
-            (isStarting ? slowStart.restFactor : 1) * (performance.now() - startedAtMs),
-          ),
-        );
+        await pause(Math.min(longestRestMs, factor * (performance.now() - startedAtMs)));
         longBacklogs.onNote?.();
       }
     }
   }
 
-  private async parkMore(queueId: number, backlog: LongBacklog): Promise<void> {
+  /** Parks one batch, and returns whether it had tasks of a paused key. */
+  private async parkMore(queueId: number, backlog: LongBacklog): Promise<boolean> {
     const { longBacklogs } = this.transactions.cache;
-    let after: LongBacklog['after'] | null = null;
+    let batch: Batch | null = null;
     try {
-      after = await this.transactions.run({ kind: 'other' }, (transaction) =>
+      batch = await this.transactions.run({ kind: 'other' }, (transaction) =>
         parkBatch(transaction, queueId, backlog),
       );
+      return batch?.isPaused === true;
     } finally {
       // After a failure too, the next claim notes the backlog again if anything is left of it.
-      if (after === null) longBacklogs.delete(queueId);
-      else (longBacklogs.get(queueId) ?? backlog).after = after;
+      if (batch === null) longBacklogs.delete(queueId);
+      else (longBacklogs.get(queueId) ?? backlog).after = batch.after;
     }
   }
 }
 
-/** Returns where the next batch begins, or null if the backlog has ended. */
+interface Batch {
+  /** Where the next batch begins. */
+  readonly after: LongBacklog['after'];
+  readonly isPaused: boolean;
+}
+
+/** Returns null if the backlog has ended. */
 const parkBatch = async (
   transaction: TaskTransaction,
   queueId: number,
   { after }: LongBacklog,
-): Promise<LongBacklog['after'] | null> => {
+): Promise<Batch | null> => {
   const { sql, cache } = transaction;
   const queue = (await readQueues(sql, [queueId])).get(queueId);
   if (queue === undefined) return null;
@@ -82,9 +88,15 @@ const parkBatch = async (
   if (!isLimited(queue)) await lockQueuesShared(sql, [queueId]);
   const rooms = await lockRooms(transaction, [{ queue, types: undefined }], true);
   const room = isLimited(queue) ? rooms.get(queueId) : unlimitedRoom(queue);
-  if (room === undefined) return after;
+  // The lock is not free, and the replica may not wait for it. A later claim notes the backlog again.
+  if (room === undefined) return null;
   const reader = new ReadyReader(sql, cache.bookmarks);
   const entries = await reader.search({ queueId, lane: '', after, entries: entriesPerBatch, filter: {} });
   const hasRefused = await parkRefused(transaction, { reader, queue, room }, entries);
-  return hasRefused ? (entries[entriesPerBatch - 1] ?? null) : null;
+  const last = entries[entriesPerBatch - 1];
+  if (!hasRefused || last === undefined) return null;
+  return {
+    after: last,
+    isPaused: entries.some(({ limitKey }) => limitKey !== null && room.isKeyPaused(limitKey)),
+  };
 };

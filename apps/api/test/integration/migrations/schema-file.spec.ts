@@ -62,7 +62,9 @@ it('schema.sql shows the schema that the migrations leave', async () => {
   });
   const { kind } = serverTypeOf(spool.database.dataSource);
   const text = withoutComments(await readFile(file, 'utf8'));
-  const shown = (kind === 'oceanbase' ? text.replaceAll(' CHARACTER SET ascii', '') : text)
+  // OceanBase has no character set ascii, and its `tasks_ready` has no limit key.
+  const ofOceanBase = text.replaceAll(' CHARACTER SET ascii', '').replace('attempt, limit_key)', 'attempt)');
+  const shown = (kind === 'oceanbase' ? ofOceanBase : text)
     .split(/(?<=;)$/m)
     .map((statement) => statement.trim())
     .filter((statement) => statement !== '');
