@@ -38,7 +38,7 @@ it('An operator pauses a customer in its queues from the palette, and every page
   expect([await calls().dequeue(first), await calls().dequeue(second)]).toEqual([[], []]);
   await expectText(page, `paused key ${limitKey} in ${first}`);
 
-  const cause = `${limitKey} is paused in ${first} by operator:admin (<b>flood</b>)`;
+  const cause = `${limitKey} is paused (<b>flood</b>) in ${first} by operator:admin`;
   await chooseAction(page, 'What runs next');
   await expectText(page, `waits because key ${cause}`);
   await stage.open(`/tasks/${id}`);
@@ -115,7 +115,7 @@ it('A restart whose canary task has a paused key says so, and can go on without 
     canaryPerGroup: 1,
   });
   const page = await stage.open(`/operations/${id}`);
-  await expectText(page, `Restarted tasks wait, because key down is paused in ${queue}`);
+  await expectText(page, `Restarted tasks wait, because key down is paused (partner down) in ${queue}`);
   await page.getByRole('button', { name: 'Restart 2 anyway' }).click();
   await page.getByRole('button', { name: 'Go on without a canary' }).click();
   await until('the other tasks', async () => (await calls().queue(queue)).counts.ready === 3);

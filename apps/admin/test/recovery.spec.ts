@@ -12,6 +12,7 @@ import {
   expectRowCount,
   expectShown,
   expectSoundPage,
+  expectText,
   picturesOf,
 } from './support/page-checks.js';
 
@@ -255,16 +256,20 @@ describe('the recovery from a bad deploy', () => {
     await calls.fail([await take()], { error: errors.crm, retryable: false });
     await expectShown(page.getByText('1 task is still dead.'));
     await expectShown(page.getByText('1 similar task is still dead, and holds 1 thread.'));
-    await start.click();
-    await calls.complete([await take()]);
-    await expectShown(page.getByText('All have finished: 1 completed.', { exact: true }));
+    await page.getByRole('button', { name: 'Preview the restart of all 2 tasks' }).click();
+    await page.getByRole('button', { name: 'Restart 2 tasks' }).click();
+    await calls.complete([await take(), await take()]);
+    await expectText(page, 'All have finished: 2 completed.');
 
-    await die('c');
+    await die('c', 'd');
     await expectShown(page.getByText('2 similar tasks are still dead, and hold 2 threads.'));
     await expectNoBarrier(page);
     await page.getByRole('button', { name: 'Restart 2 similar tasks' }).click();
     await calls.complete([await take(), await take()]);
-    await expectShown(page.getByText('2 completed. No task of the same queue and error is dead.'));
+    // The dead tasks of other tests decide which sentence follows.
+    await expectShown(
+      page.getByText(/2 completed\. (No task of the same queue|.* or queues? (is|are) still dead)/),
+    );
     expect(await calls.deadTasks({ queue })).toEqual([]);
 
     await stage.open('/operations');

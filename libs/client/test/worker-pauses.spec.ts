@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
-import { PauseLimitKeyError, RetryAfterError, SpoolClient, Worker } from '@spool/client';
+import { NonRetryableError, PauseLimitKeyError, RetryAfterError, SpoolClient, Worker } from '@spool/client';
 import { MemorySpool } from '@spool/client/testing';
 
 const hourMs = 3_600_000;
@@ -81,6 +81,33 @@ describe('A handler that throws a PauseLimitKeyError', () => {
     expect(runs.slice(5)).toEqual([3, 4]);
     expect(new Set(states())).toEqual(new Set(['COMPLETED 1']));
     expect(lines).toEqual(['info: The limit key is paused.']);
+  });
+
+  const cause = new PauseLimitKeyError(hourMs, 'HTTP 429');
+  const circular = new Error('Circular');
+  circular.cause = circular;
+
+  it.each([
+    [
+      'as the cause of a cause pauses',
+      new Error('Outer', { cause: new Error('Inner', { cause }) }),
+      'ENQUEUED 0',
+    ],
+    ['within a NonRetryableError dies', new NonRetryableError('No.', { cause }), 'DEAD 1'],
+    ['within a RetryAfterError fails', new RetryAfterError(hourMs, 'Later.', { cause }), 'ENQUEUED 1'],
+    [
+      'behind a wrapped NonRetryableError fails',
+      new Error('Outer', { cause: new NonRetryableError('No.', { cause }) }),
+      'ENQUEUED 1',
+    ],
+    ['is not found in a circle of causes', circular, 'ENQUEUED 1'],
+  ])('%s', async (_, thrown, state) => {
+    const { memory, start, enqueue, pauses, states } = setUp({ queue: { maxAttempts: 2 } });
+    await start(() => Promise.reject(thrown));
+    await enqueue([1]);
+    await memory.drain();
+    expect(states()).toEqual([state]);
+    expect((await pauses()).map(({ reason }) => reason)).toEqual(state === 'ENQUEUED 0' ? ['HTTP 429'] : []);
   });
 
   it('starts no prefetched task of the key, and gives those tasks back only after the pause', async () => {

@@ -442,6 +442,9 @@ export const otherDeadTasks = z.object({
   ids: z.array(taskId).describe('The ids of up to 1,000 of the tasks.'),
   oldestDiedAt: timestampOut.nullable(),
   groups: z.array(previewedGroup),
+  allDead: count
+    .optional()
+    .describe('Only with `errors`: how many tasks are dead in all queues that the caller may access.'),
 });
 export type OtherDeadTasks = z.infer<typeof otherDeadTasks>;
 

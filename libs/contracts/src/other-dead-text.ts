@@ -26,12 +26,15 @@ export const describeUnoffered = ({ otherDead, finishedAt }: OperationDetail): s
   return isLowerBound && count === 0 ? 'Similar tasks may still be dead: there are too many to check.' : null;
 };
 
-/** Says that a restart has left nothing to do, and how far that was checked. Null unless it is certain. */
+/** Says that a restart has left nothing to do, or that only other tasks are dead. Null unless it is certain. */
 export const describeAllClear = ({ otherDead, current }: OperationDetail): string | null => {
   if (otherDead === undefined || current === undefined || otherDead.isLowerBound) return null;
   if (current.waiting + current.dead + current.pending + otherDead.count + otherDead.inOperations > 0)
     return null;
-  return otherDead.matchedBy === 'errors'
+  const { matchedBy, allDead = 0 } = otherDead;
+  if (matchedBy === 'filter') return 'No dead task matches the filter now.';
+  // A restart by ids is often a part of a larger repair, whose other tasks have other errors or queues.
+  return allDead === 0
     ? 'No task of the same queue and error is dead.'
-    : 'No dead task matches the filter now.';
+    : `${counted(allDead, 'task with another error or queue is', 'tasks with other errors or queues are')} still dead.`;
 };

@@ -1,12 +1,32 @@
-import type { AuditAction, Operator } from '@spool/contracts';
+import { type AuditAction, limits, type Operator } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { useCheckedChange } from './checked-change.js';
 import { client, idOf, useChange, useRead } from './client.js';
 import { useLiveList } from './live/live-list.js';
+import { useSession } from './session.js';
 
 /** API keys, without their secrets. */
 export const useApiKeys = () =>
   useLiveList(['api-keys'], (page, options) => client.apiKeys.list(page, options), idOf, { changes: [] });
+
+const keyNamesStaleMs = 60_000;
+
+/** The names of the API keys by their ids. Only administrators of all queues may read them. */
+export const useKeyNames = (): ReadonlyMap<string, string> | undefined => {
+  const session = useSession().data;
+  return useQuery({
+    queryKey: ['api-key-names'],
+    queryFn: async ({ signal }) => {
+      const names = new Map<string, string>();
+      for await (const { id, name } of client.apiKeys.list({ limit: limits.listItems }, { signal }))
+        names.set(id, name);
+      return names;
+    },
+    enabled: session?.permissions.includes('admin') === true && session.queues.includes('*'),
+    staleTime: keyNamesStaleMs,
+    meta: { changes: [] },
+  }).data;
+};
 
 export const useCreateKey = () =>
   useChange((key: Parameters<typeof client.apiKeys.create>[0]) => client.apiKeys.create(key));

@@ -1,3 +1,4 @@
+import { causeOf } from './error-text.js';
 import {
   failureOf,
   HandlerTimeoutError,
@@ -72,6 +73,26 @@ export const followUpCountOf = (settlement: Settlement | null): number =>
 export const pauseOf = (settlement: Settlement | null): PauseLimitKeyError | undefined =>
   settlement?.kind === 'release' ? settlement.pause : undefined;
 
+const maxWrappers = 16;
+
+/**
+ * Finds a pause in a thrown error or its causes, because HTTP clients wrap what their hooks throw. An error that
+ * decides the retry itself ends the search.
+ */
+const pauseIn = (thrown: unknown): PauseLimitKeyError | undefined => {
+  try {
+    let error = thrown;
+    for (let depth = 0; depth <= maxWrappers && error !== undefined; depth += 1) {
+      if (error instanceof PauseLimitKeyError) return error;
+      if (error instanceof NonRetryableError || error instanceof RetryAfterError) break;
+      error = causeOf(error);
+    }
+  } catch {
+    // A cause that cannot be inspected, such as a revoked proxy, is no pause.
+  }
+  return undefined;
+};
+
 const decidesRetry = (ending: RunEnding): boolean =>
   ending.kind === 'threw' &&
   (ending.thrown instanceof NonRetryableError || ending.thrown instanceof RetryAfterError);
@@ -94,8 +115,8 @@ export const settlementOf = (ending: RunEnding, reason: Error | null): Settlemen
       ? fail(reason)
       : complete(value, followUps);
   }
-  if (ending.kind === 'threw' && ending.thrown instanceof PauseLimitKeyError)
-    return { kind: 'release', pause: ending.thrown, bytes: itemBytes };
+  const pause = ending.kind === 'threw' ? pauseIn(ending.thrown) : undefined;
+  if (pause !== undefined) return { kind: 'release', pause, bytes: itemBytes };
   if (!decidesRetry(ending)) {
     if (reason instanceof WorkerStoppedError) return release;
     if (reason instanceof HandlerTimeoutError) return fail(reason);

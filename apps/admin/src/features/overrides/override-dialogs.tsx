@@ -8,13 +8,13 @@ import { useQueue, useQueueNames } from '../../api/queues.js';
 import { DialogForm } from '../../ui/buttons/buttons.js';
 import { dayMs, formatTime, hourMs, minuteMs } from '../../ui/format.js';
 import { openDialog } from '../../ui/page/dialogs.js';
-import { IsolatedText } from '../../ui/text/text.js';
 import { RelativeTime, useZone, zoneName } from '../../ui/time/time.js';
 import { useSchemaForm } from '../changes/form-panel.js';
 import { showSuccess } from '../changes/toasts.js';
 import { limit, limitValuesOf } from '../queues/limit-values.js';
+import { AuthoredText } from '../reads/authored-text.js';
 import { describeError } from '../reads/query-result.js';
-import { describeAuthor, describeKeyLimit, differsFromPerKey } from './override-text.js';
+import { describeKeyLimit, describeKeyPause, differsFromPerKey } from './override-text.js';
 
 const endless = { value: 'endless', label: 'until somebody ends it' };
 const durations = [
@@ -69,10 +69,10 @@ interface PauseKeyProps {
 const queuesOf = (overrides: readonly KeyOverride[]): string =>
   overrides.map(({ queue }) => queue).join(', ');
 
-const PresentPause = ({ queue, pause }: Pick<KeyOverride, 'queue' | 'pause'>) =>
+const PresentPause = ({ queue, limitKey, pause }: KeyOverride) =>
   pause !== null && (
     <p className="dialog-text">
-      <IsolatedText text={`The key is paused in ${queue} ${describeAuthor(pause)}.`} /> That pause{' '}
+      <AuthoredText text={`Key ${describeKeyPause(limitKey, queue, pause)}.`} /> That pause{' '}
       {pause.until === null ? (
         'has no end'
       ) : (
@@ -127,7 +127,7 @@ const PauseKeyForm = ({ limitKey, queues, onClose }: PauseKeyProps) => {
           onChange={chosen.field.onChange}
         />
         {present.map((one) => (
-          <PresentPause key={one.queue} queue={one.queue} pause={one.pause} />
+          <PresentPause key={one.queue} {...one} />
         ))}
         <NativeSelect label="Lasts" data={useEndChoices(null)} {...field('forMs')} />
         {duration !== undefined && present.length + kept.length > 0 && (

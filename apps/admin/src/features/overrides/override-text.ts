@@ -14,10 +14,16 @@ export const describeKeyLimit = ({ maxInProgress, rate }: Limit = {}): string =>
 export const differsFromPerKey = (own: Limit, perKey: Limit | undefined): boolean =>
   describeKeyLimit({ ...perKey, ...own }) !== describeKeyLimit(perKey);
 
-/** Who has paused or limited a key, and why. */
+/** Who has limited a key, and why. */
 export const describeAuthor = ({ setBy, reason }: OverrideTerms): string =>
   `by ${setBy}${reason === null ? '' : ` (${reason})`}`;
 
-/** The pause of a key, as the part of a sentence that follows "key". */
-export const describeKeyPause = (limitKey: string | undefined, queue: string, terms: OverrideTerms): string =>
-  `${limitKey ?? ''} is paused in ${queue} ${describeAuthor(terms)}`;
+/** The pause of a key, as the part of a sentence that follows "key". The reason is early, because rows cut it short. */
+export const describeKeyPause = (
+  limitKey: string | undefined,
+  queue: string,
+  { reason, setBy }: OverrideTerms,
+): string => `${limitKey ?? ''} is paused${reason === null ? '' : ` (${reason})`} in ${queue} by ${setBy}`;
+
+/** A handler that pauses a key gives its task back, which leaves no trace in the task's history. */
+export const unrecordedRuns = 'Runs that pause a key are not recorded.';

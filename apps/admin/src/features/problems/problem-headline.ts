@@ -27,7 +27,8 @@ const backlogText = (...[n, problem]: Parameters<Writer>): string => {
 const writers: Readonly<Record<HealthProblemKind, Writer>> = {
   'no-workers': (n) =>
     n('ready') === 0
-      ? ['No worker for a type', waiting(n('unhandledTasks'))]
+      ? // Only the message names the types.
+        ['No worker for a type', '']
       : ['No worker', `${tasks(n('ready'))} ready`],
   'refused-push': (n) => ['Push is refused', waiting(n('ready'))],
   'open-breaker': (n) => ['Breaker is open', `for ${formatDuration(n('openMs'))}`],

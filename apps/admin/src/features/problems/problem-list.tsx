@@ -12,6 +12,7 @@ import type { ReactNode } from 'react';
 import { formatCounted } from '../../ui/format.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import { TaskLink } from '../addresses/links.js';
+import { AuthoredText } from '../reads/authored-text.js';
 import { writeOutagesOf } from './problem-count.js';
 import { type ProblemLine } from './problem-groups.js';
 import { targetOf } from './problem-target.js';
@@ -19,7 +20,7 @@ import './problem-list.css';
 
 const ProblemLink = ({ problem }: { readonly problem: HealthProblem }) => (
   <Link {...targetOf(problem)}>
-    <IsolatedText text={problem.message} />
+    <AuthoredText text={problem.message} />
   </Link>
 );
 
@@ -70,7 +71,7 @@ export const ProblemList = ({ lines, ...options }: ProblemListProps) => (
         harm={harmOf({ problem, severity, related })}
       >
         {options.isHere?.(problem) === true ? (
-          <IsolatedText text={problem.message} />
+          <AuthoredText text={problem.message} />
         ) : (
           <ProblemLink problem={problem} />
         )}

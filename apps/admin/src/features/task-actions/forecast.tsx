@@ -16,6 +16,7 @@ import { RelativeTime } from '../../ui/time/time.js';
 import { TaskLink, ThreadLink } from '../addresses/links.js';
 import { SideEffectsWarning } from '../operations/side-effects.js';
 import { describeAuthor, describeKeyPause } from '../overrides/override-text.js';
+import { AuthoredText } from '../reads/authored-text.js';
 import { PartResult } from '../reads/query-result.js';
 
 const shownIds = 8;
@@ -150,7 +151,7 @@ const NextTasks = ({ queue }: { readonly queue: string }) => (
         <ul aria-label="Later">
           {later.map((task) => (
             <NextTask key={task.id} task={task}>
-              <IsolatedText text={describeReason(task)} />{' '}
+              <AuthoredText text={describeReason(task)} />{' '}
               {task.at !== null && (
                 <>
                   (<RelativeTime at={task.at} />)

@@ -17,6 +17,7 @@ import { TaskLink } from '../addresses/links.js';
 import type { TaskTab } from '../addresses/search.js';
 import { ErrorCause } from '../errors/error-cause.js';
 import { PendingNotice } from '../operations/pending-operations.js';
+import { AuthoredText } from '../reads/authored-text.js';
 import { LiveTable } from '../reads/live-table.js';
 import { describeError, QueryResult } from '../reads/query-result.js';
 import { EndHoldAction, HeldThreadText, HoldNotice, threadOf } from '../task-actions/death-hold.js';
@@ -56,7 +57,7 @@ const ExplanationText = ({ task }: TaskProps) => {
     <section className="explanation" aria-label="Explanation">
       <IconHelpCircle size={16} stroke={1.5} aria-hidden />
       <span>
-        <IsolatedText text={task.expired === true ? describeExpiry(task, context.nowMs) : explained} />
+        <AuthoredText text={task.expired === true ? describeExpiry(task, context.nowMs) : explained} />
         {hasChain(task) && <ChainSummary id={id} />}
       </span>
     </section>

@@ -7,7 +7,7 @@ import {
   type TaskSummary,
 } from '@spool/contracts';
 import { formatRelativeTime } from '../../ui/format.js';
-import { describeAuthor, describeKeyPause } from '../overrides/override-text.js';
+import { describeAuthor, describeKeyPause, unrecordedRuns } from '../overrides/override-text.js';
 
 /** The badge and the error of a dead task say it all. */
 const stateSentences: Record<Exclude<TaskState, 'ENQUEUED'>, string> = {
@@ -103,6 +103,10 @@ const describeCause = (cause: Cause, context: ExplanationContext): string => {
 const subjectOf = (taskId: string | undefined, context: ExplanationContext): string =>
   taskId === undefined || taskId === context.taskId ? 'It' : `Task ${taskId}`;
 
+/** Whether the next step is only the end of a key's pause. The task need not run then: the key may be paused again. */
+export const isEndOfKeyPause = ({ at }: NextStep, causes: readonly Cause[]): boolean =>
+  at !== undefined && causes.some(({ code, override }) => code === 'queue_paused' && override?.until === at);
+
 /** Describes what runs next, and when; empty when that is not known. */
 export const describeNextStep = (
   next: NextStep,
@@ -114,6 +118,8 @@ export const describeNextStep = (
     case 'ready':
       return `${subjectOf(next.taskId, context)} runs as soon as a worker dequeues from its queue.`;
     case 'at_time':
+      if (isEndOfKeyPause(next, causes))
+        return `The pause ends${timeLabel(next.at, context.nowMs)}. ${unrecordedRuns}`;
       return `${subjectOf(next.taskId, context)} may run${timeLabel(next.at, context.nowMs)}.`;
     case 'after_task':
       return `The next task runs as soon as ${taskLabel(next.taskId)} leaves the thread.`;

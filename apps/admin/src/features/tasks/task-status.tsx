@@ -1,5 +1,6 @@
 import type { TaskPhase, TaskState, TaskSummary } from '@spool/contracts';
 import type { ReactNode } from 'react';
+import { useAllOverrides } from '../../api/overrides.js';
 import { serverNowMs } from '../../ui/time/clock.js';
 import { useNow } from '../../ui/time/time.js';
 import './task-status.css';
@@ -18,7 +19,9 @@ const statusOfState: Record<Exclude<TaskState, 'ENQUEUED'>, TaskStatus> = {
 
 type StatefulTask = Pick<TaskSummary, 'state' | 'phase' | 'attempt' | 'scheduledAt' | 'expired'>;
 
-type MarkedTask = StatefulTask & Pick<TaskSummary, 'reserved' | 'possiblyRun'>;
+type KeyedTask = StatefulTask & Pick<TaskSummary, 'queue' | 'limitKey'>;
+
+type MarkedTask = KeyedTask & Pick<TaskSummary, 'reserved' | 'possiblyRun'>;
 
 /** A retry that is not first in its thread has the phase `waiting`, though it could not run yet in any case. */
 export const isWaitingInBackoff = ({ phase, attempt, scheduledAt }: StatefulTask, nowMs: number): boolean =>
@@ -87,27 +90,47 @@ interface StatusBadgeProps {
   readonly status: TaskStatus;
   /** The text beside the icon; the status by default. */
   readonly label?: string;
+  readonly meaning?: string | undefined;
 }
 
 /** A status as icon and text. */
-export const StatusBadge = ({ status, label = statusLabel(status) }: StatusBadgeProps) => (
-  <span className="status" data-status={status} title={label === status ? meaningOf(status) : undefined}>
+export const StatusBadge = ({
+  status,
+  label = statusLabel(status),
+  meaning = label === status ? meaningOf(status) : undefined,
+}: StatusBadgeProps) => (
+  <span className="status" data-status={status} title={meaning}>
     <StatusIcon status={status} />
     {label}
   </span>
 );
 
+interface BadgeProps {
+  readonly task: KeyedTask;
+  readonly suffix?: string;
+}
+
+/** A task of a paused key keeps the phase `ready`. All badges share one read of the overrides. */
+const ReadyBadge = ({ task, suffix = '' }: BadgeProps) =>
+  useAllOverrides().data?.items.some(
+    ({ queue, limitKey, pause }) => pause !== null && queue === task.queue && limitKey === task.limitKey,
+  ) === true ? (
+    <StatusBadge status="paused" label={`paused${suffix}`} meaning="Ready, but its limit key is paused." />
+  ) : (
+    <StatusBadge status="ready" label={`ready${suffix}`} />
+  );
+
 /** The status of a task in one word. */
-export const BriefTaskBadge = ({ task }: { readonly task: StatefulTask }) => {
+export const BriefTaskBadge = ({ task, suffix = '' }: BadgeProps) => {
   const nowMs = useNow();
-  return <StatusBadge status={statusOf(task, nowMs)} label={taskStatusLabel(task, nowMs)} />;
+  const status = statusOf(task, nowMs);
+  if (status === 'ready' && task.limitKey !== undefined) return <ReadyBadge task={task} suffix={suffix} />;
+  return <StatusBadge status={status} label={taskStatusLabel(task, nowMs) + suffix} />;
 };
 
 /** The status of a task, with the marks of lookahead (A1, A6). */
 export const TaskBadge = ({ task }: { readonly task: MarkedTask }) => {
   const nowMs = useNow();
-  const status = statusOf(task, nowMs);
-  if (task.reserved === true) return <StatusBadge status={status} label="reserved" />;
-  const label = taskStatusLabel(task, nowMs);
-  return <StatusBadge status={status} label={task.possiblyRun === true ? `${label}, possibly run` : label} />;
+  if (task.reserved === true) return <StatusBadge status={statusOf(task, nowMs)} label="reserved" />;
+  return <BriefTaskBadge task={task} suffix={task.possiblyRun === true ? ', possibly run' : ''} />;
 };

@@ -98,6 +98,7 @@ const frontChip = (strip: DrawnStrip, nameOf: (task: StripTask) => string, nowMs
   }
   if (isExpired(task, nowMs)) return { ...chip, note: expiredNote, isExpired: true };
   if (task.state === 'ENQUEUED' && hold !== null) return { ...chip, status: 'paused', note: 'held' };
+  if (status === 'ready' && strip.obstacle === 'paused') return { ...chip, status: 'paused', note: 'paused' };
   const due = formatRelativeTime(task.scheduledAt, nowMs);
   if (status === 'backoff') return { ...chip, note: `retry ${due}` };
   return { ...chip, note: status === 'scheduled' ? `due ${due}` : status };

@@ -27,6 +27,7 @@ import { IsolatedText, showMarks, UntrustedText } from '../../ui/text/text.js';
 import { AbsoluteTime, useNow, useZone, zoneName } from '../../ui/time/time.js';
 import { TaskLink } from '../addresses/links.js';
 import { ErrorCause } from '../errors/error-cause.js';
+import { unrecordedRuns } from '../overrides/override-text.js';
 import { ErrorNotice } from '../reads/query-result.js';
 import {
   buildBars,
@@ -486,10 +487,12 @@ interface HistorySectionProps extends Omit<LoadedHistoryProps, 'runs'> {
   readonly thread: ThreadKey;
   /** Whether the thread runs a task or may do so: then its history is not empty, but not read yet. */
   readonly isRunning: boolean;
+  /** Whether a handler may have paused the key of the first task. */
+  readonly mayLackRuns?: boolean;
 }
 
 /** The runs of a thread on a timeline, on which no two may overlap (R1). */
-export const HistorySection = ({ thread, isRunning, ...span }: HistorySectionProps) => {
+export const HistorySection = ({ thread, isRunning, mayLackRuns = false, ...span }: HistorySectionProps) => {
   const { pages: query, runs, lookedBackTo } = useThreadRuns(thread);
   const isLoaded = query.data !== undefined;
   const isEmpty = isLoaded && runs.length === 0;
@@ -501,9 +504,11 @@ export const HistorySection = ({ thread, isRunning, ...span }: HistorySectionPro
       {((!isLoaded && query.error === null) || (isEmpty && isRunning)) && (
         <div className="timeline-skeleton" aria-busy="true" />
       )}
+      {mayLackRuns && <p className="section-text faint">{unrecordedRuns}</p>}
       {isEmpty && !isRunning && (
         <p className="section-text faint">
-          No run of this thread was found{lookedBackTo === null ? '' : ' in the recent history'}.
+          No {mayLackRuns && 'other '}run of this thread was found
+          {lookedBackTo === null ? '' : ' in the recent history'}.
         </p>
       )}
       {runs.length > 0 && <LoadedHistory runs={runs} {...span} />}

@@ -6,6 +6,7 @@ import { useNow } from '../../ui/time/time.js';
 import { visibleTask } from '../addresses/links.js';
 import { ErrorCause } from '../errors/error-cause.js';
 import { describeAuthor, describeKeyPause } from '../overrides/override-text.js';
+import { AuthoredText } from '../reads/authored-text.js';
 import { EndHoldAction, SkipGoneAction } from '../task-actions/death-hold.js';
 import { RetryNowAction } from '../task-actions/retry-now.js';
 import { TakeBackAction } from '../task-actions/take-back.js';
@@ -86,7 +87,7 @@ const Cause = ({ strip }: StripProps) => {
   if (front.phase === 'backoff' && error !== undefined) return error;
   if (strip.override !== undefined) {
     const text = describeOverride(strip, front, strip.override);
-    return <IsolatedText text={text} title={text} />;
+    return <AuthoredText text={text} title={text} />;
   }
   if (reason !== undefined && reason !== 'held') {
     const text = describeStuck(reason, front);

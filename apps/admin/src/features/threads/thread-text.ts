@@ -15,7 +15,7 @@ import {
   isoTime,
   minuteMs,
 } from '../../ui/format.js';
-import { describeLimit, describePause } from '../tasks/explanation.js';
+import { describeLimit, describePause, isEndOfKeyPause } from '../tasks/explanation.js';
 
 /** The current time, and the name of the zone of times in sentences. */
 export interface TimeContext {
@@ -110,14 +110,19 @@ export const describeFailure = (
 };
 
 /** Describes when the head of a thread without a running member runs. */
-export const describeHeadStep = (next: NextStep, head: TaskSummary, context: TimeContext): string => {
+export const describeHeadStep = (
+  next: NextStep,
+  head: TaskSummary,
+  context: TimeContext,
+  causes: readonly Cause[] = [],
+): string => {
   switch (next.code) {
     case 'ready':
       return `Task ${head.id} runs as soon as a worker dequeues from ${head.queue}.`;
     case 'at_time':
       return next.at === undefined
         ? `Task ${head.id} runs at its scheduled time.`
-        : `Task ${head.id} runs at ${formatBriefTime(next.at, context)} (${formatRelativeTime(next.at, context.nowMs)}).`;
+        : `${isEndOfKeyPause(next, causes) ? 'The pause ends' : `Task ${head.id} runs`} at ${formatBriefTime(next.at, context)} (${formatRelativeTime(next.at, context.nowMs)}).`;
     case 'after_resume':
       return head.phase === 'paused' || head.limitKey === undefined
         ? `Task ${head.id} runs when queue ${head.queue} is resumed.`

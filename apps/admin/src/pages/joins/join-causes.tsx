@@ -3,12 +3,12 @@ import { Link } from '@tanstack/react-router';
 import { useJoinExplanation } from '../../api/joins.js';
 import { useExplanation } from '../../api/tasks.js';
 import { QueueLink, TaskLink } from '../../features/addresses/links.js';
+import { AuthoredText } from '../../features/reads/authored-text.js';
 import { PartResult } from '../../features/reads/query-result.js';
 import { describeExplanation } from '../../features/tasks/explanation.js';
 import { StatusBadge } from '../../features/tasks/task-status.js';
 import { formatCounted } from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
-import { IsolatedText } from '../../ui/text/text.js';
 import { useNow } from '../../ui/time/time.js';
 import type { JoinProps } from './join-progress.js';
 import './join-causes.css';
@@ -20,7 +20,7 @@ const explainedCauses = 8;
 const Reason = ({ taskId }: { readonly taskId: string }) => {
   const { data } = useExplanation(taskId);
   const nowMs = useNow();
-  return data?.state === 'ENQUEUED' && <IsolatedText text={describeExplanation(data, { taskId, nowMs })} />;
+  return data?.state === 'ENQUEUED' && <AuthoredText text={describeExplanation(data, { taskId, nowMs })} />;
 };
 
 interface CauseProps extends JoinProps {

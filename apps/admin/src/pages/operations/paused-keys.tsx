@@ -4,20 +4,21 @@ import type { OperationDetail } from '@spool/contracts';
 import { useOverrides } from '../../api/overrides.js';
 import { ResumeKeyAction } from '../../features/overrides/override-actions.js';
 import { describeKeyPause } from '../../features/overrides/override-text.js';
+import { AuthoredText } from '../../features/reads/authored-text.js';
 import { IsolatedText } from '../../ui/text/text.js';
 
 const shownKeys = 3;
 
-/** The paused keys of a queue in which a restart would put tasks. */
+/** The paused keys of a queue in which a restart would put tasks. A preview does not know the keys of its tasks. */
 export const PausedKeysWarning = ({ queue }: { readonly queue: string }) => {
   const paused = (useOverrides({ queue }).data?.items ?? []).filter(({ pause }) => pause !== null);
   if (paused.length === 0) return null;
   const keys = paused.slice(0, shownKeys).map(({ limitKey }) => limitKey);
   return (
     <p className="section-text">
-      Queue {queue} has paused keys: <IsolatedText text={keys.join(', ')} />
-      {paused.length > shownKeys && ' and more'}. Their tasks would wait until they are resumed, and are
-      canary tasks only if no others remain.
+      If a task has a key that is paused in {queue} (<IsolatedText text={keys.join(', ')} />
+      {paused.length > shownKeys && ' and more'}), it would wait until the pause ends, and is a canary task
+      only if no others remain.
     </p>
   );
 };
@@ -32,7 +33,7 @@ export const PausedKeysNotice = ({
     <Box component="section" aria-label="Paused keys" mb="sm">
       {pausedKeys.slice(0, shownKeys).map(({ queue, limitKey, override }) => (
         <p className="section-text" key={`${queue} ${limitKey}`}>
-          <IsolatedText
+          <AuthoredText
             text={`Restarted tasks wait, because key ${describeKeyPause(limitKey, queue, override)}.`}
           />{' '}
           <ResumeKeyAction queue={queue} limitKey={limitKey} />

@@ -2,6 +2,7 @@
 import {
   describeOtherDead,
   describeUnoffered,
+  limits,
   type OperationDetail,
   type OtherDeadTasks,
 } from '@spool/contracts';
@@ -48,8 +49,36 @@ const RestartRest = ({ operation, label, ids }: RestartRestProps) => {
   );
 };
 
+/** The ids of the restart's own dead tasks and of the similar ones, if there are both and one restart can take all. */
+const allDeadIdsOf = (operation: OperationDetail): string[] | null => {
+  const { current, deadIds = [], otherDead, undo } = operation;
+  if (!isFinished(operation) || undo === 'running' || current === undefined || otherDead === undefined)
+    return null;
+  const ids = [...deadIds, ...otherDead.ids];
+  const isWhole =
+    !otherDead.isLowerBound && ids.length === current.dead + current.unchecked + otherDead.count;
+  return isWhole && deadIds.length > 0 && otherDead.count > 0 && ids.length <= limits.batchItems ? ids : null;
+};
+
+/** The two lists may have different errors, so the operator sees a preview first. */
+const RestartAll = ({ ids }: { readonly ids: readonly string[] }) => {
+  const navigate = useNavigate();
+  return (
+    <ActionButton
+      label={`Preview the restart of all ${formatCounted(ids.length, 'task')}`}
+      variant="filled"
+      onClick={() => void navigate({ to: '/dlq/plan', search: { action: 'restart', ids: ids.join(',') } })}
+    />
+  );
+};
+
+interface DeadListProps extends OperationProps {
+  /** If set, one button stands for both lists. */
+  readonly allIds: readonly string[] | null;
+}
+
 /** While the restart can go on, each error has its own button instead. */
-const OwnDead = ({ operation }: OperationProps) => {
+const OwnDead = ({ operation, allIds }: DeadListProps) => {
   const { current, deadIds = [], groups, state, undo } = operation;
   const isAtRest = isFinished(operation) ? undo !== 'running' : state === 'paused' && groups === undefined;
   if (current === undefined || deadIds.length === 0 || !isAtRest) return null;
@@ -61,11 +90,13 @@ const OwnDead = ({ operation }: OperationProps) => {
         {unchecked > 0 && 'At least '}
         {formatCounted(dead, 'task is', 'tasks are')} still dead.
       </strong>
-      <RestartRest
-        operation={operation}
-        label={`Restart ${deadIds.length < dead + unchecked ? 'the first ' : ''}${tasks}`}
-        ids={deadIds}
-      />
+      {allIds === null && (
+        <RestartRest
+          operation={operation}
+          label={`Restart ${deadIds.length < dead + unchecked ? 'the first ' : ''}${tasks}`}
+          ids={deadIds}
+        />
+      )}
     </div>
   );
 };
@@ -75,7 +106,7 @@ const similarities: Readonly<Record<OtherDeadTasks['matchedBy'], string>> = {
   errors: 'Similar tasks have the same queue and error, or hold a thread of this restart.',
 };
 
-const OtherDead = ({ operation }: OperationProps) => {
+const OtherDead = ({ operation, allIds }: DeadListProps) => {
   const navigate = useNavigate();
   const { otherDead, filter } = operation;
   if (otherDead === undefined || otherDead.count === 0) return null;
@@ -89,19 +120,21 @@ const OtherDead = ({ operation }: OperationProps) => {
     <section className="other-dead" aria-label="Similar dead tasks">
       <div className="still-dead">
         <strong aria-live="polite">{describeOtherDead(otherDead)}</strong>
+        {allIds !== null && <RestartAll ids={allIds} />}
         {/* While this restart is stopped, its error may not be fixed, and a second restart would stop too. */}
-        {ids.length === count && isFinished(operation) ? (
-          <RestartRest
-            operation={operation}
-            label={`Restart ${formatCounted(count, 'similar task')}`}
-            ids={ids}
-          />
-        ) : (
-          <ActionButton
-            label="Preview their restart"
-            onClick={() => void navigate({ to: '/operations/plan', search })}
-          />
-        )}
+        {allIds === null &&
+          (ids.length === count && isFinished(operation) ? (
+            <RestartRest
+              operation={operation}
+              label={`Restart ${formatCounted(count, 'similar task')}`}
+              ids={ids}
+            />
+          ) : (
+            <ActionButton
+              label="Preview their restart"
+              onClick={() => void navigate({ to: '/operations/plan', search })}
+            />
+          ))}
       </div>
       <p className="section-text faint">
         {similarities[matchedBy]}{' '}
@@ -123,12 +156,13 @@ export const StillDead = ({ operation }: OperationProps) => {
   const others = operation.otherDead?.pendingIn;
   // The page already names the operations that came before this one.
   const isNamed = operation.pendingIn?.some(({ id }) => id === others?.[0]?.id) === true;
+  const allIds = allDeadIdsOf(operation);
   return (
     <>
-      <OwnDead operation={operation} />
+      <OwnDead operation={operation} allIds={allIds} />
       {unoffered !== null && <p className="still-dead">{unoffered}</p>}
       {unoffered !== null && !isNamed && <PendingNotice lead="See" operations={others} />}
-      <OtherDead operation={operation} />
+      <OtherDead operation={operation} allIds={allIds} />
     </>
   );
 };

@@ -7,7 +7,7 @@ import type { ProblemGroup } from '../../features/problems/problem-groups.js';
 import { headlineOf } from '../../features/problems/problem-headline.js';
 import { ProblemList } from '../../features/problems/problem-list.js';
 import { actionLabelOf, targetOf } from '../../features/problems/problem-target.js';
-import { IsolatedText } from '../../ui/text/text.js';
+import { AuthoredText } from '../../features/reads/authored-text.js';
 
 /** A queue in one line: its worst problem and where to act. All its problems unfold below. */
 export const TroubledQueue = ({ group: { queue, lines } }: { readonly group: ProblemGroup }) => {
@@ -27,7 +27,7 @@ export const TroubledQueue = ({ group: { queue, lines } }: { readonly group: Pro
           {harmWords[harm]}
         </span>
         <p className="trouble-headline">
-          <strong>{title}</strong> <IsolatedText className="faint" title={problem.message} text={detail} />
+          <strong>{title}</strong> <AuthoredText className="faint" title={problem.message} text={detail} />
         </p>
         <Link className="trouble-action" {...targetOf(problem)}>
           {actionLabelOf(problem)}

@@ -8,6 +8,7 @@ import {
   ResumeKeyAction,
 } from '../../features/overrides/override-actions.js';
 import { describeKeyLimit, differsFromPerKey } from '../../features/overrides/override-text.js';
+import { AuthoredText } from '../../features/reads/authored-text.js';
 import { PartResult } from '../../features/reads/query-result.js';
 import { TextFilter } from '../../ui/forms/filters.js';
 import { Section } from '../../ui/page/page.js';
@@ -42,7 +43,12 @@ const columns: readonly Column<Row>[] = [
   { name: 'Limit key', cell: ({ queue, limitKey }) => <KeyLink queue={queue} limitKey={limitKey} /> },
   { name: 'Override', cell: (row) => textCell(describeOverride(row)) },
   { name: 'Reason', showsOnPhone: false, cell: ({ terms }) => textCell(terms.reason) },
-  { name: 'Set by', width: 140, showsOnPhone: false, cell: ({ terms }) => textCell(terms.setBy) },
+  {
+    name: 'Set by',
+    width: 140,
+    showsOnPhone: false,
+    cell: ({ terms }) => <AuthoredText text={terms.setBy} title={terms.setBy} />,
+  },
   timeColumn('Since', ({ terms }) => terms.since, { showsOnPhone: false }),
   timeColumn('Ends', ({ terms }) => terms.until, {
     showsOnPhone: false,

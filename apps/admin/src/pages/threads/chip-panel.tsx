@@ -5,6 +5,7 @@ import { useExplanation, useTask } from '../../api/tasks.js';
 import type { MemberRow, ThreadKey } from '../../api/threads.js';
 import { QueueLink, TaskLink, visibleTask } from '../../features/addresses/links.js';
 import { ErrorCause } from '../../features/errors/error-cause.js';
+import { AuthoredText } from '../../features/reads/authored-text.js';
 import { describeError, PartResult } from '../../features/reads/query-result.js';
 import { awaitsRetry, RetryNowAction } from '../../features/task-actions/retry-now.js';
 import { TakeBackAction } from '../../features/task-actions/take-back.js';
@@ -60,9 +61,13 @@ const IdleReason = ({ head, context }: { readonly head: TaskSummary; readonly co
   const { data, error } = useExplanation(head.id);
   return (
     <p className="state-line">
-      {data === undefined
-        ? 'No task is running.'
-        : `${describeIdle(data.causes, head, context.nowMs)} ${describeHeadStep(data.next, head, context)}`}
+      {data === undefined ? (
+        'No task is running.'
+      ) : (
+        <AuthoredText
+          text={`${describeIdle(data.causes, head, context.nowMs)} ${describeHeadStep(data.next, head, context, data.causes)}`}
+        />
+      )}
       {data === undefined && error !== null && ` The reason is unknown: ${describeError(error)}`}
     </p>
   );
@@ -249,7 +254,7 @@ const WaitReason = ({ id }: { readonly id: string }) => {
   const nowMs = useNow();
   return (
     <p className="state-line">
-      {data !== undefined && <IsolatedText text={describeExplanation(data, { taskId: id, nowMs })} />}
+      {data !== undefined && <AuthoredText text={describeExplanation(data, { taskId: id, nowMs })} />}
     </p>
   );
 };

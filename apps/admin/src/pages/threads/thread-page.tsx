@@ -278,6 +278,8 @@ export const ThreadPage = () => {
       isLastErrorAbove
       thread={threadKey}
       isRunning={(query.data?.inProgress ?? null) !== null}
+      // The pause of a handler always has an end.
+      mayLackRuns={strip.data?.obstacle === 'paused' && (strip.data.override?.until ?? null) !== null}
       selectedSpan={parseSpan(runs)}
       onSelectSpan={selectSpan}
     />

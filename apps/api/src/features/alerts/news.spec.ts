@@ -3,6 +3,7 @@ import { type HealthProblem, limits } from '@spool/contracts';
 import { alertsOf } from './alerts.js';
 import { newsFor, emptyChannelState, type Situation, usualPace } from './news.js';
 import { nextMessage } from './next-message.js';
+import { PauseGaps } from './pause-gaps.js';
 
 const problem = (kind: HealthProblem['kind'], given: Partial<HealthProblem> = {}): HealthProblem => ({
   kind,
@@ -25,18 +26,23 @@ interface Moment extends Partial<Pick<Situation, 'silences' | 'settings' | 'isSe
 /** Checks every five seconds. Returns each message as its second and its alerts, `+` begun and `-` ended. */
 const play = (seconds: number, at: (second: number) => Moment): string[] => {
   const messages: string[] = [];
+  const gaps = new PauseGaps();
   let state = emptyChannelState;
   for (let second = 0; second <= seconds; second += 5) {
     const { problems, lastDeathS = second, lastCompletionS = second, ...given } = at(second);
     const nowMs = second * 1_000;
     const next = newsFor(state, {
       nowMs,
-      alerts: alertsOf({
+      alerts: gaps.bridge(
+        alertsOf({
+          nowMs,
+          problems,
+          lastCompletionsMs: new Map([['orders', lastCompletionS * 1_000]]),
+          lastDeathsMs: new Map([['orders', lastDeathS * 1_000]]),
+        }),
         nowMs,
-        problems,
-        lastCompletionsMs: new Map([['orders', lastCompletionS * 1_000]]),
-        lastDeathsMs: new Map([['orders', lastDeathS * 1_000]]),
-      }),
+        usualPace.quietMs,
+      ),
       silences: [],
       settings: { minSeverity: 'warning', queues: ['*'] },
       isSending: false,
@@ -228,5 +234,24 @@ describe('An alert of a later release', () => {
       pace: usualPace,
     };
     expect(newsFor(state, situation)).toEqual({ state, news: null });
+  });
+});
+
+describe('A key that is paused again and again', () => {
+  const waits = [
+    problem('long-wait', { severity: 'critical' }),
+    problem('blocked-thread', { queue: 'mail' }),
+  ];
+  const paused = (second: number) =>
+    problem('paused-queue', { severity: second < 3_600 ? 'info' : 'warning', numbers: { pausedKeys: 1 } });
+
+  it('is announced once, although some checks fall between two pauses', () => {
+    const at = (second: number) => ({ problems: second % 60 >= 50 ? waits : [paused(second)] });
+    expect(play(7_200, at)).toEqual(['3600 +paused-queue']);
+  });
+
+  it('delays the alerts of other waiting tasks by half a minute', () => {
+    const at = (second: number) => ({ problems: [paused(second), ...during(second, 100, 300, ...waits)] });
+    expect(play(200, at)).toEqual(['130 +long-wait +blocked-thread']);
   });
 });

@@ -25,6 +25,7 @@ import { ifReadable, noteUnreadable, openChannel } from './channel-secrets.js';
 import type { AlertMessage } from './message.js';
 import type { Pace, Situation } from './news.js';
 import { nextMessage } from './next-message.js';
+import { PauseGaps } from './pause-gaps.js';
 import type { AlertSender } from './sender.js';
 import { sendOrShorten } from './shorter-forms.js';
 import { dropUnsentErrors } from './unsent-errors.js';
@@ -60,6 +61,7 @@ const needsCheck = ({ checkedAtMs, nowMs }: ChannelRecord, { gapMs }: Pace): boo
 export class SendAlerts implements Job {
   readonly name = 'send-alerts';
   readonly intervalMs = 5_000;
+  private readonly gaps = new PauseGaps();
 
   constructor(private readonly service: AlertDependencies) {}
 
@@ -83,11 +85,11 @@ export class SendAlerts implements Job {
 
   private async check(channels: readonly ChannelRecord[]): Promise<void> {
     if (channels.length === 0) return;
-    const { database, readFindings } = this.service;
+    const { database, readFindings, pace } = this.service;
     const findings = await readFindings();
     const moment = {
       nowMs: findings.nowMs,
-      alerts: alertsOf(findings),
+      alerts: this.gaps.bridge(alertsOf(findings), findings.nowMs, pace.quietMs),
       silences: await database.read(listSilences),
     };
     for (const { name } of channels) await database.write((sql) => this.tell(sql, name, moment));

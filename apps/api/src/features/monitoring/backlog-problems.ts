@@ -7,7 +7,7 @@ import { flowMs } from '../../store/monitoring/queue-flows.js';
 import { isCrowded, lateMs } from '../../store/monitoring/stalled-threads.js';
 import { type Backlog, backlogsOf, largestKeyOf } from './backlogs.js';
 import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf } from './check-parts.js';
-import { counted, formatCount, inWords } from './problem-words.js';
+import { counted, formatCount, inWords, typesText } from './problem-words.js';
 import { hasNoWorkers } from './queue-problems.js';
 
 /** In a queue that falls behind, enqueued tasks outnumber finished tasks by both this number and this fraction. */
@@ -63,7 +63,9 @@ const numbersOf = (backlog: Backlog): Record<string, number> => {
     ...(queue.waitP95Ms === undefined ? {} : { waitP95Ms: queue.waitP95Ms }),
     enqueuedPerMinute: queue.flow.enqueued / minutesOf(queue),
     finishedPerMinute: queue.flow.finished / minutesOf(queue),
-    ...(queue.flow.finished === 0 ? {} : { drainMs: Math.round(drainMsOf(backlog)) }),
+    ...(queue.flow.finished === 0 || queue.unhandledTasks > 0
+      ? {}
+      : { drainMs: Math.round(drainMsOf(backlog)) }),
   };
 };
 
@@ -71,6 +73,8 @@ const drainText = (backlog: Backlog): string => {
   const { queue, count } = backlog;
   const { isAtLeast = false, isEstimate = false } = backlog.accuracy;
   const waiting = `${isAtLeast ? 'At least ' : ''}${isEstimate ? 'An estimated ' : ''}${counted(count, 'task waits', 'tasks wait')}`;
+  // At no rate does a backlog end while some of its tasks have no worker.
+  if (queue.unhandledTasks > 0) return `${waiting}, and no worker requests ${typesText(queue)}.`;
   return queue.flow.finished === 0
     ? `${waiting}, and no task has ended recently.`
     : `${waiting}. At this rate, the backlog takes ${isAtLeast ? 'at least ' : ''}${inWords(drainMsOf(backlog))}.`;

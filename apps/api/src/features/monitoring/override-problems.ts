@@ -1,5 +1,5 @@
 /**
- * Reports the limit keys that an operator has paused or limited. Their waiting tasks are reported here instead of as
+ * Reports the limit keys that are paused or limited. Their waiting tasks are reported here instead of as
  * `long-wait` problems.
  */
 import type { HealthProblem } from '@spool/contracts';
@@ -10,21 +10,39 @@ import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { type Check, ofQueue } from './check-parts.js';
 import { counted, inWords } from './problem-words.js';
 
-/** Who has set an override, and why. */
-export const authorText = ({ terms: { setBy, reason } }: KeyRestriction): string =>
-  `by ${setBy}${reason === null ? '' : ` (${reason})`}`;
+const reasonText = ({ terms: { reason } }: KeyRestriction): string => (reason === null ? '' : ` (${reason})`);
+
+/** Why an override was set, and by whom. The reason is first, because a list cuts a long message short. */
+export const termsText = (key: KeyRestriction): string => `${reasonText(key)} by ${key.terms.setBy}`;
+
+/**
+ * Leads with the wait of the key's tasks. A handler may pause a key again and again, so the age of a pause is given
+ * only if the tasks have not waited for longer.
+ */
+const keyText = (key: KeyRestriction, queue: string, waitMs: number, pausedMs: number): string => {
+  const { limitKey, isPause, terms } = key;
+  const [done, ago] = [isPause ? 'paused' : 'limited', `${inWords(pausedMs)} ago`];
+  if (waitMs < 0) return `Key ${limitKey} of ${queue} was ${done} ${ago}${termsText(key)}.`;
+  return (
+    `Tasks of key ${limitKey} have waited for up to ${inWords(waitMs)}${reasonText(key)}. ` +
+    `The key ${waitMs > pausedMs ? `is ${done}` : `was ${done} ${ago}`} in ${queue} by ${terms.setBy}.`
+  );
+};
 
 const noteOf = (queue: QueueFacts, nowMs: number): HealthProblem[] => {
   const { restrictions = [], overridden } = queue;
-  const waitMsOf = ({ limitKey }: KeyRestriction): number =>
-    nowMs - (overridden?.sinceMsByKey.get(limitKey) ?? Infinity);
+  const waitStartMsOf = ({ limitKey }: KeyRestriction): number =>
+    overridden?.sinceMsByKey.get(limitKey) ?? Infinity;
+  const waitMsOf = (key: KeyRestriction): number => nowMs - waitStartMsOf(key);
+  const sinceMsOf = (key: KeyRestriction): number => Math.min(key.terms.sinceMs, waitStartMsOf(key));
   const mayBeForgotten = (key: KeyRestriction): boolean =>
-    key.isPause &&
-    key.terms.untilMs === Infinity &&
-    nowMs - key.terms.sinceMs > longPauseMs &&
-    waitMsOf(key) >= 0;
-  const rankOf = (key: KeyRestriction): number =>
-    Number(mayBeForgotten(key)) * 2 + Number(waitMsOf(key) >= 0);
+    key.terms.untilMs === Infinity && nowMs - key.terms.sinceMs > longPauseMs && waitMsOf(key) >= 0;
+  // A key that a handler pauses again and again has only short pauses, and none of its tasks fails.
+  const wasLateAlready = (key: KeyRestriction): boolean =>
+    key.terms.sinceMs - waitStartMsOf(key) >= longPauseMs;
+  const isWarning = (key: KeyRestriction): boolean =>
+    key.isPause && (mayBeForgotten(key) || wasLateAlready(key));
+  const rankOf = (key: KeyRestriction): number => Number(isWarning(key)) * 2 + Number(waitMsOf(key) >= 0);
   const backlog = overridden?.count ?? 0;
   // Without workers, the tasks of a limited key would wait anyway.
   const isHeldBack = (key: KeyRestriction): boolean =>
@@ -33,10 +51,11 @@ const noteOf = (queue: QueueFacts, nowMs: number): HealthProblem[] => {
     (backlog > 0 || overridden?.keysWithRoom.has(key.limitKey) !== true);
   const keys = restrictions
     .filter((key) => key.isPause || isHeldBack(key))
-    .sort((left, right) => rankOf(right) - rankOf(left) || left.terms.sinceMs - right.terms.sinceMs);
+    .sort((left, right) => rankOf(right) - rankOf(left) || sinceMsOf(left) - sinceMsOf(right));
   const [first] = keys;
   if (first === undefined) return [];
   const pausedMs = Math.max(0, nowMs - first.terms.sinceMs);
+  const waitMs = waitMsOf(first);
   const pausedKeys = keys.filter(({ isPause }) => isPause).length;
   const more =
     keys.length === 1
@@ -47,12 +66,16 @@ const noteOf = (queue: QueueFacts, nowMs: number): HealthProblem[] => {
   return [
     ofQueue(queue, {
       kind: 'paused-queue',
-      severity: mayBeForgotten(first) ? 'warning' : 'info',
-      since: isoTime(first.terms.sinceMs),
-      message:
-        `Key ${first.limitKey} of ${queue.name} was ${first.isPause ? 'paused' : 'limited'} ${inWords(pausedMs)} ago ` +
-        `${authorText(first)}.${more}${waiting}`,
-      numbers: { pausedMs, backlog, pausedKeys, limitedKeys: keys.length - pausedKeys },
+      severity: isWarning(first) ? 'warning' : 'info',
+      since: isoTime(sinceMsOf(first)),
+      message: `${keyText(first, queue.name, waitMs, pausedMs)}${more}${waiting}`,
+      numbers: {
+        pausedMs,
+        backlog,
+        pausedKeys,
+        limitedKeys: keys.length - pausedKeys,
+        ...(waitMs >= 0 && { waitMs }),
+      },
     }),
   ];
 };

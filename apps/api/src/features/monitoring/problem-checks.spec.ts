@@ -15,6 +15,7 @@ const queueWith = (given: Partial<QueueFacts>): QueueFacts => ({
   oldestReadyAgeMs: 2 * minuteMs,
   workers: 1,
   unhandledTasks: 0,
+  unhandledTypes: [],
   ageMs: 24 * hourMs,
   pausedSinceMs: null,
   pauseReason: null,
@@ -442,4 +443,19 @@ describe('The deaths of a queue', () => {
       expect(problemsOf({ queues: [queue] })).toMatchObject([{ kind: 'dead-tasks', severity }]);
     },
   );
+});
+
+describe('A type without a worker', () => {
+  it.each([
+    [['refund'], 'the type refund'],
+    [[null], 'tasks without a type'],
+    [['a', null, 'c', 'd', 'e'], 'the types a, (no type), c and 2 more'],
+  ])('is named, and its backlog gets no estimate: %j', (unhandledTypes, named) => {
+    const flow = { enqueued: 0, finished: 40 };
+    const queue = queueWith({ unhandledTasks: 5, unhandledTypes, oldestReadyAgeMs: 6 * minuteMs, flow });
+    const [type, backlog] = problemsOf({ queues: [queue] });
+    expect(type.message).toBe(`No worker of orders requests ${named}: 5 ready tasks wait.`);
+    expect(backlog.message).toContain(`20 tasks wait, and no worker requests ${named}.`);
+    expect(backlog.numbers).not.toHaveProperty('drainMs');
+  });
 });

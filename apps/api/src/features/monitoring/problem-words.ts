@@ -1,6 +1,7 @@
 import { lastErrorWords } from '@spool/contracts';
 import { listedMessage, type ListedError, namedError } from '../../shared/attempt-summary.js';
 import { dayMs, hourMs, minuteMs, secondMs } from '../../shared/time.js';
+import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
 
 export const formatCount = (count: number): string => count.toLocaleString('en');
 
@@ -12,6 +13,15 @@ export const inWords = (ms: number): string => {
   if (ms >= 2 * dayMs) return `${Math.floor(ms / dayMs)} days`;
   if (ms >= 2 * hourMs) return `${Math.floor(ms / hourMs)} hours`;
   return ms >= 2 * minuteMs ? `${Math.floor(ms / minuteMs)} min` : `${Math.floor(ms / secondMs)} s`;
+};
+
+const namedTypes = 3;
+
+/** Names the types of a queue that no worker asks for. */
+export const typesText = ({ unhandledTypes: types }: QueueFacts): string => {
+  if (types.length === 1) return types[0] === null ? 'tasks without a type' : `the type ${types[0]}`;
+  const named = types.slice(0, namedTypes).map((type) => type ?? '(no type)');
+  return `the types ${named.join(', ')}${types.length > namedTypes ? ` and ${types.length - namedTypes} more` : ''}`;
 };
 
 /** Formats an error the way the console does, using its root cause. */

@@ -14,6 +14,7 @@ const aQueue = (id: number, changes: Partial<QueueNumbers> = {}): QueueNumbers =
   blockingRunMs: 0,
   workers: 1,
   unhandledTasks: 0,
+  unhandledTypes: [],
   holds: { threads: 0, deaths: 0, sinceMs: 0 },
   ...changes,
 });

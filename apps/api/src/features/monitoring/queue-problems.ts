@@ -4,7 +4,7 @@ import { isoTime, minuteMs } from '../../shared/time.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { backlogsOf } from './backlogs.js';
 import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf } from './check-parts.js';
-import { counted, inWords, lastErrorText } from './problem-words.js';
+import { counted, inWords, lastErrorText, typesText } from './problem-words.js';
 
 const isWaited = ({ pausedSinceMs, tasks, oldestReadyAgeMs }: QueueFacts): boolean =>
   pausedSinceMs === null && tasks.ready > 0 && oldestReadyAgeMs > noWorkersAfterMs;
@@ -52,7 +52,7 @@ export const findUnhandledTypes: Check = ({ queues, nowMs }) =>
         kind: 'no-workers',
         severity: 'warning',
         since: sinceOf(queue, nowMs, queue.oldestReadyAgeMs),
-        message: `${queue.name} has ${counted(queue.unhandledTasks, 'ready task')} whose type no worker requests.`,
+        message: `No worker of ${queue.name} requests ${typesText(queue)}: ${counted(queue.unhandledTasks, 'ready task waits', 'ready tasks wait')}.`,
         numbers: { unhandledTasks: queue.unhandledTasks },
       }),
     );

@@ -12,7 +12,7 @@ import {
 } from '../../store/monitoring/stalled-threads.js';
 import { waitMsOf } from './backlogs.js';
 import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf, sumOf } from './check-parts.js';
-import { authorText } from './override-problems.js';
+import { termsText } from './override-problems.js';
 import { counted, formatCount, inWords } from './problem-words.js';
 
 const undecidedText = ({ threads, deaths }: QueueFacts['holds']): string => {
@@ -97,7 +97,7 @@ const severityOf = (
 const overriddenText = ({ key }: Partial<NonNullable<Blocker['named']>>): string =>
   key === undefined
     ? 'whose key is paused or limited'
-    : `whose key ${key.limitKey} was ${key.isPause ? 'paused' : 'limited'} ${authorText(key)}`;
+    : `whose key ${key.limitKey} was ${key.isPause ? 'paused' : 'limited'}${termsText(key)}`;
 
 const stateText = ({ state, atMs, named }: Blocker, nowMs: number): string =>
   ({

@@ -16,6 +16,7 @@ import {
   readMatchingDead,
   type SimilarTasks,
 } from '../../store/operations/similar-dead-tasks.js';
+import { readCounters } from '../../store/queues/counters.js';
 import { listQueues, type QueueRecord } from '../../store/queues/queues.js';
 import { threadKeysOf } from '../../store/threads/thread-scopes.js';
 
@@ -56,6 +57,14 @@ const readErrorGroups = async (sql: Sql, { id, filter, groups, total }: Operatio
     groups: known ?? (await readGroupsOfTasks(sql, id)),
     hasEveryGroup: known !== undefined || total <= limits.followedTasks,
   };
+};
+
+const countDead = async (sql: Sql, queues: readonly QueueRecord[]): Promise<number> => {
+  const counters = await readCounters(
+    sql,
+    queues.map(({ id }) => id),
+  );
+  return [...counters.values()].reduce((sum, { dead }) => sum + dead, 0);
 };
 
 /** Finds the similar dead tasks in the caller's queues. `ownIds` has the present ids of the restart's own tasks. */
@@ -109,5 +118,6 @@ export const findOtherDead = async (
     ids: ids.slice(0, limits.batchItems),
     oldestDiedAt: isoTimeOrNull(free[0]?.diedAtMs ?? null),
     groups: ids.length === 0 ? [] : await selectGroupsTouched(sql, selection),
+    allDead: matchedBy === 'errors' ? await countDead(sql, visible) : undefined,
   };
 };

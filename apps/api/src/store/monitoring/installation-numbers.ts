@@ -1,4 +1,4 @@
-import type { QueueLimits } from '@spool/contracts';
+import type { QueueLimits, UnhandledType } from '@spool/contracts';
 import type { OpenBreaker } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { readBreakers } from '../claim/breakers.js';
@@ -49,6 +49,8 @@ export interface QueueNumbers {
   readonly workers: number;
   /** The number of ready tasks whose type no worker asks for. */
   readonly unhandledTasks: number;
+  /** The types of those tasks. Null stands for tasks without a type. */
+  readonly unhandledTypes: readonly (string | null)[];
 }
 
 /** The metrics of the installation. */
@@ -209,21 +211,15 @@ const readBlockingRuns = async (sql: Sql, leases = maxLeases): Promise<Map<numbe
   return longest;
 };
 
-/** Counts each queue's ready tasks whose type no worker asks for. Skips queues where a worker accepts all types. */
-const countUnhandled = async (
+/** Finds each queue's types that no worker asks for. Skips queues where a worker accepts all types. */
+const findUnhandled = async (
   sql: Sql,
   eligible: ReadonlyMap<number, EligibleWalk>,
-): Promise<Map<number, number>> => {
-  const counts = new Map<number, number>();
-  for (const [id, { ready, workers, workersOfAllTypes }] of eligible) {
-    if (ready === 0 || workers === 0 || workersOfAllTypes > 0) continue;
-    const types = await readUnhandledTypes(sql, id);
-    counts.set(
-      id,
-      types.reduce((sum, one) => sum + one.ready, 0),
-    );
-  }
-  return counts;
+): Promise<Map<number, UnhandledType[]>> => {
+  const found = new Map<number, UnhandledType[]>();
+  for (const [id, { ready, workers, workersOfAllTypes }] of eligible)
+    if (ready > 0 && workers > 0 && workersOfAllTypes === 0) found.set(id, await readUnhandledTypes(sql, id));
+  return found;
 };
 
 /** Recomputes `oldestReadyAgeMs` and `unhandledTasks` without the tasks that overrides hold back on purpose. */
@@ -249,6 +245,7 @@ const withOverrides = async (
     oldestReadyAgeMs:
       othersSinceMs === Infinity ? unknownAgeMs : atLeastZero((await readClock(sql)) - othersSinceMs),
     unhandledTasks: unhandled,
+    unhandledTypes: overridden.unhandledTypes,
   };
 };
 
@@ -270,12 +267,13 @@ export const readInstallationNumbers = async (
   const eligible = await walkTwice(sql, ids);
   const blockingRuns = await readBlockingRuns(sql);
   const holds = await countHolds(sql);
-  const unhandled = await countUnhandled(sql, eligible);
+  const unhandled = await findUnhandled(sql, eligible);
   const lateSchedules = await countLateSchedules(sql, lateSeconds, mostLate);
   const [schema] = await sql.rows<{ version: Amount }>(selectSchemaVersion);
   const numbers = queues.map(({ id, name, paused }): QueueNumbers => {
     const walk = eligible.get(id) ?? emptyWalk;
     const breaker = breakers.get(id)?.breaker;
+    const types = unhandled.get(id) ?? [];
     return {
       id,
       name,
@@ -287,7 +285,8 @@ export const readInstallationNumbers = async (
       blockingRunMs: blockingRuns.get(id) ?? 0,
       holds: holds.get(id) ?? noHolds,
       workers: walk.workers,
-      unhandledTasks: unhandled.get(id) ?? 0,
+      unhandledTasks: types.reduce((sum, { ready }) => sum + ready, 0),
+      unhandledTypes: types.map(({ type }) => type),
     };
   });
   const split = await Promise.all(

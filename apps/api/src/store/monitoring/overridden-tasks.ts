@@ -39,6 +39,7 @@ export interface OverriddenTasks {
   readonly othersSinceMs: number;
   /** How many of the sampled tasks that are not ignored have a type that no worker asks for. */
   readonly unhandled: number;
+  readonly unhandledTypes: readonly (string | null)[];
 }
 
 /**
@@ -52,6 +53,7 @@ const most = {
   parked: 500_000,
   lanes: 1_000,
   inLanes: 10_000,
+  inPausedLane: 100,
   idsAtOnce: 1_000,
 } as const;
 
@@ -175,8 +177,19 @@ const readRestricted = async (sql: Sql, queue: QueueRecord, ready: number) => {
         ...main.rows.filter(isRestricted),
         ...(await sql.rows<WaitRow>(countRestrictedParked, ofQueue)),
       ]);
-  return { count: sinceMsByKey.size === 0 ? 0 : count, inMainLane, sinceMsByLane, sinceMsByKey, others };
+  // Only keys that are limited and not paused have a usage.
+  const usages = await readKeyUsages(sql, queue, [...sinceMsByKey.keys()]);
+  return {
+    count: sinceMsByKey.size === 0 ? 0 : count,
+    inMainLane,
+    sinceMsByLane,
+    sinceMsByKey,
+    usages,
+    others,
+  };
 };
+
+type Restricted = Awaited<ReturnType<typeof readRestricted>>;
 
 /** The ready tasks of a limited key. */
 interface LimitedKey {
@@ -187,14 +200,38 @@ interface LimitedKey {
   readonly found: number;
 }
 
+/**
+ * Corrects the waits of paused keys from the first tasks of their lanes. The row of a lane is only a lower bound: its
+ * task may be gone, or may have been enqueued with a time in the past.
+ */
+const readWaitStarts = async (
+  sql: Sql,
+  queueId: number,
+  { inMainLane, sinceMsByLane, sinceMsByKey, usages }: Restricted,
+): Promise<Map<string, number>> => {
+  const paused = [...sinceMsByLane]
+    .filter(([key]) => !usages.has(key))
+    .sort(([, left], [, right]) => left - right)
+    .slice(0, most.lanes);
+  const sample = Math.min(most.inPausedLane, Math.floor(most.inLanes / paused.length));
+  const values = paused.map(([key]) => [queueId, Buffer.from(key, 'utf8'), sample]);
+  const fronts = groupBy(await selectEach<KeyRow>(sql, selectLaneFront, values), keyOf);
+  const starts = new Map(sinceMsByKey);
+  for (const [key] of paused) {
+    const rows = [...(inMainLane.get(key) ?? []), ...(fronts.get(key) ?? [])];
+    if (rows.length === 0) starts.delete(key);
+    else starts.set(key, earliestMsOf(rows));
+  }
+  return starts;
+};
+
 /** Reads the limited keys that have ready tasks. The lane of a key at its limit is not read. */
 const readLimitedKeys = async (
   sql: Sql,
   queue: QueueRecord,
-  { inMainLane, sinceMsByLane, sinceMsByKey }: Awaited<ReturnType<typeof readRestricted>>,
+  { inMainLane, sinceMsByLane, usages }: Restricted,
   watch: RoomWatch,
 ): Promise<Map<string, LimitedKey>> => {
-  const usages = await readKeyUsages(sql, queue, [...sinceMsByKey.keys()]);
   const lanes = [...usages]
     .map(([key, usage]) => ({
       key,
@@ -258,22 +295,25 @@ export const readOverriddenTasks = async (
   );
   let [count, ignored] = [restricted.count, restricted.count];
   let [othersSinceMs, unhandled] = [earliestMsOf(others), countOf(others.filter(isUnhandled))];
+  const counted = [...others];
   for (const [key, { usage, rows, found }] of limited) {
     count -= Math.min(found, roomOf(usage));
     const room = rooms.get(key);
     if (room === undefined) continue;
     ignored -= Math.min(found, room.tasks);
     unhandled += Math.min(countOf(rows.filter(isUnhandled)), room.tasks);
+    if (room.tasks > 0) counted.push(...rows);
     othersSinceMs = Math.min(othersSinceMs, Math.max(earliestMsOf(rows), room.sinceMs));
   }
   const withinReady = (tasks: number): number => Math.min(ready, Math.max(0, tasks));
   return {
     count: withinReady(count),
     ignored: withinReady(ignored),
-    sinceMsByKey,
+    sinceMsByKey: await readWaitStarts(sql, queue.id, restricted),
     keysWithRoom: rooms,
     othersSinceMs,
     unhandled,
+    unhandledTypes: [...new Set(counted.filter(isUnhandled).map(({ type }) => textOrNull(type)))],
   };
 };
 

@@ -47,6 +47,7 @@ export interface QueueFacts extends Pick<
   | 'oldestReadyAgeMs'
   | 'workers'
   | 'unhandledTasks'
+  | 'unhandledTypes'
   | 'openBreaker'
   | 'overridden'
 > {
@@ -232,6 +233,7 @@ const readQueueFacts = async (
         oldestReadyAgeMs,
         workers,
         unhandledTasks: queue.unhandledTasks,
+        unhandledTypes: queue.unhandledTypes,
         holds: queue.holds,
         runP95Ms,
         ageMs: Math.max(0, nowMs - record.createdAtMs),

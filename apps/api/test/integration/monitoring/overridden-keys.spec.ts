@@ -87,7 +87,9 @@ describe('A paused key', () => {
       {
         kind: 'paused-queue',
         severity: 'info',
-        message: expect.stringMatching(/^Key a of .* paused .* by \S+ \(flood\)\. 1,200 ready/),
+        message: expect.stringMatching(
+          /^Tasks of key a have waited for up to 20 min \(flood\)\. The key is paused in \S+ by \S+ 1,200 ready/,
+        ),
       },
     ]);
     expect(await kindsOf(queue, 2 * hourMs)).toEqual(['paused-queue warning']);
@@ -118,6 +120,56 @@ describe('A paused key', () => {
     ]);
   });
 
+  it('is a warning if a handler pauses it when its tasks are an hour late', async () => {
+    const queue = await here.makeQueue();
+    await enqueueOld(queue, 1, { limitKey: 'early' }, 5);
+    await change(queue, 'pause', { limitKey: 'early' });
+    await enqueueOld(queue, 3, { limitKey: 'a' }, 61);
+    const { id, leaseToken } = await here.takeOne(queue);
+    const pause = { leaseToken, forMs: 600_000, reason: 'HTTP 429' };
+    expect((await spool.call('POST', `/v1/tasks/${id}/pause-limit-key`, pause)).status).toBe(200);
+    expect((await spool.call('POST', `/v1/tasks/${id}/release`, { leaseToken })).status).toBe(200);
+    expect(await here.dequeue(queue)).toEqual([]);
+    const message = expect.stringMatching(
+      /^Tasks of key a have waited for up to 61 min \(HTTP 429\)\..* 1 more key .* 4 ready tasks wait/,
+    );
+    expect(await alertsOf(queue)).toMatchObject([
+      { kind: 'paused-queue', severity: 'warning', problems: [{ message }] },
+    ]);
+  });
+
+  it('stays a note for a planned hour if its tasks were less than an hour late', async () => {
+    const queue = await here.makeQueue();
+    await enqueueOld(queue, 2, { limitKey: 'a' }, 55);
+    await change(queue, 'pause', { forMs: hourMs });
+    expect(await kindsOf(queue, hourMs - 60_000)).toEqual(['paused-queue info']);
+  });
+
+  it('counts neither the wait of a deleted task nor a time before the enqueue', async () => {
+    const queue = await here.makeQueue();
+    const tasks = await here.enqueueBatch(queue, [{ limitKey: 'a', scheduledAt: ago(300) }]);
+    await backdateEnqueues(spool, queue);
+    await here.enqueue(queue, { limitKey: 'a', scheduledAt: ago(200) });
+    await change(queue, 'pause', { forMs: hourMs });
+    expect(await here.dequeue(queue)).toEqual([]);
+    const parked = `SELECT id FROM tasks WHERE ${ofQueue} AND lane = 'a'`;
+    await until('the parking', async () => (await readRows(spool, parked, [queue])).length === 2);
+    expect(await kindsOf(queue)).toEqual(['paused-queue warning']);
+    await here.delete(idsOf(tasks));
+    expect(await kindsOf(queue)).toEqual(['paused-queue info']);
+  });
+
+  it('does not lend its types to the problem of a type without a worker', async () => {
+    const queue = await here.makeQueue();
+    await enqueueOld(queue, 2, { type: 'refund' }, 2);
+    await here.dequeue(queue, { types: ['mail'] });
+    const message = `No worker of ${queue} requests the type refund: 2 ready tasks wait.`;
+    expect(await problemsOf(queue)).toMatchObject([{ message }]);
+    await enqueueOld(queue, 1, { limitKey: 'a', type: 'export' }, 2);
+    await change(queue, 'pause');
+    expect(await problemsOf(queue)).toMatchObject([{ message }, { kind: 'paused-queue' }]);
+  });
+
   it('is named by the strip of its thread, and by the queue that waits behind it', async () => {
     const [first, second, threadId] = [await here.makeQueue(), await here.makeQueue(), freshName('thread')];
     await enqueueOld(first, 1, { limitKey: 'a', threadId });
@@ -129,7 +181,7 @@ describe('A paused key', () => {
       {
         kind: 'blocked-thread',
         severity: 'info',
-        message: expect.stringMatching(/whose key a was paused by \S+ \(flood\)/),
+        message: expect.stringMatching(/whose key a was paused \(flood\) by \S+/),
       },
     ]);
   });
