@@ -245,13 +245,15 @@ describe('A key that is paused again and again', () => {
   const paused = (second: number) =>
     problem('paused-queue', { severity: second < 3_600 ? 'info' : 'warning', numbers: { pausedKeys: 1 } });
 
+  const behindKey = problem('blocked-thread', { queue: 'mail', severity: 'info' });
+
   it('is announced once, although some checks fall between two pauses', () => {
-    const at = (second: number) => ({ problems: second % 60 >= 50 ? waits : [paused(second)] });
+    const at = (second: number) => ({ problems: second % 60 >= 50 ? waits : [paused(second), behindKey] });
     expect(play(7_200, at)).toEqual(['3600 +paused-queue']);
   });
 
-  it('delays the alerts of other waiting tasks by half a minute', () => {
+  it('delays the alert of its own queue by half a minute, and not that of another queue', () => {
     const at = (second: number) => ({ problems: [paused(second), ...during(second, 100, 300, ...waits)] });
-    expect(play(200, at)).toEqual(['130 +long-wait +blocked-thread']);
+    expect(play(200, at)).toEqual(['100 +blocked-thread', '130 +long-wait']);
   });
 });

@@ -63,9 +63,7 @@ const numbersOf = (backlog: Backlog): Record<string, number> => {
     ...(queue.waitP95Ms === undefined ? {} : { waitP95Ms: queue.waitP95Ms }),
     enqueuedPerMinute: queue.flow.enqueued / minutesOf(queue),
     finishedPerMinute: queue.flow.finished / minutesOf(queue),
-    ...(queue.flow.finished === 0 || queue.unhandledTasks > 0
-      ? {}
-      : { drainMs: Math.round(drainMsOf(backlog)) }),
+    ...(queue.flow.finished === 0 ? {} : { drainMs: Math.round(drainMsOf(backlog)) }),
   };
 };
 

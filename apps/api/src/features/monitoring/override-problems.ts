@@ -67,7 +67,7 @@ const noteOf = (queue: QueueFacts, nowMs: number): HealthProblem[] => {
     ofQueue(queue, {
       kind: 'paused-queue',
       severity: isWarning(first) ? 'warning' : 'info',
-      since: isoTime(sinceMsOf(first)),
+      since: isoTime(first.terms.sinceMs),
       message: `${keyText(first, queue.name, waitMs, pausedMs)}${more}${waiting}`,
       numbers: {
         pausedMs,

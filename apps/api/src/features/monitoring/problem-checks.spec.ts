@@ -450,12 +450,12 @@ describe('A type without a worker', () => {
     [['refund'], 'the type refund'],
     [[null], 'tasks without a type'],
     [['a', null, 'c', 'd', 'e'], 'the types a, (no type), c and 2 more'],
-  ])('is named, and its backlog gets no estimate: %j', (unhandledTypes, named) => {
+  ])('is named, and the message of its backlog gives no estimate: %j', (unhandledTypes, named) => {
     const flow = { enqueued: 0, finished: 40 };
     const queue = queueWith({ unhandledTasks: 5, unhandledTypes, oldestReadyAgeMs: 6 * minuteMs, flow });
     const [type, backlog] = problemsOf({ queues: [queue] });
     expect(type.message).toBe(`No worker of orders requests ${named}: 5 ready tasks wait.`);
     expect(backlog.message).toContain(`20 tasks wait, and no worker requests ${named}.`);
-    expect(backlog.numbers).not.toHaveProperty('drainMs');
+    expect(backlog.numbers).toHaveProperty('drainMs');
   });
 });

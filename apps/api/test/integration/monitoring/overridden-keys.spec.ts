@@ -143,6 +143,8 @@ describe('A paused key', () => {
     await enqueueOld(queue, 2, { limitKey: 'a' }, 55);
     await change(queue, 'pause', { forMs: hourMs });
     expect(await kindsOf(queue, hourMs - 60_000)).toEqual(['paused-queue info']);
+    const [{ since }] = await problemsOf(queue);
+    expect(Date.parse(since)).toBeGreaterThan(Date.parse(ago(30)));
   });
 
   it('counts neither the wait of a deleted task nor a time before the enqueue', async () => {
