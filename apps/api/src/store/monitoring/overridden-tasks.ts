@@ -54,6 +54,7 @@ const most = {
   lanes: 1_000,
   inLanes: 10_000,
   inPausedLane: 100,
+  pausedLanesAtOnce: 50,
   idsAtOnce: 1_000,
 } as const;
 
@@ -202,7 +203,8 @@ interface LimitedKey {
 
 /**
  * Corrects the waits of paused keys from the first tasks of their lanes. The row of a lane is only a lower bound: its
- * task may be gone, or may have been enqueued with a time in the past.
+ * task may be gone, or may have been enqueued with a time in the past. The read ends once no other lane can have an
+ * older task.
  */
 const readWaitStarts = async (
   sql: Sql,
@@ -213,14 +215,19 @@ const readWaitStarts = async (
     .filter(([key]) => !usages.has(key))
     .sort(([, left], [, right]) => left - right)
     .slice(0, most.lanes);
-  const sample = Math.min(most.inPausedLane, Math.floor(most.inLanes / paused.length));
-  const values = paused.map(([key]) => [queueId, Buffer.from(key, 'utf8'), sample]);
-  const fronts = groupBy(await selectEach<KeyRow>(sql, selectLaneFront, values), keyOf);
   const starts = new Map(sinceMsByKey);
-  for (const [key] of paused) {
-    const rows = [...(inMainLane.get(key) ?? []), ...(fronts.get(key) ?? [])];
-    if (rows.length === 0) starts.delete(key);
-    else starts.set(key, earliestMsOf(rows));
+  let oldestMs = Infinity;
+  for (let at = 0; (paused[at]?.[1] ?? Infinity) < oldestMs; at += most.pausedLanesAtOnce) {
+    const keys = paused.slice(at, at + most.pausedLanesAtOnce).map(([key]) => key);
+    const sample = Math.min(most.inPausedLane, Math.floor(most.inLanes / paused.length));
+    const values = keys.map((key) => [queueId, Buffer.from(key, 'utf8'), sample]);
+    const fronts = groupBy(await selectEach<KeyRow>(sql, selectLaneFront, values), keyOf);
+    for (const key of keys) {
+      const rows = [...(inMainLane.get(key) ?? []), ...(fronts.get(key) ?? [])];
+      if (rows.length === 0) starts.delete(key);
+      else starts.set(key, earliestMsOf(rows));
+      oldestMs = Math.min(oldestMs, earliestMsOf(rows));
+    }
   }
   return starts;
 };
