@@ -92,6 +92,14 @@ const exceptions: readonly Exception[] = [
     reason: 'A problem’s message is a sentence for people. Programs read its kind and its numbers.',
   },
   {
+    releases: ['0.7.0', '0.8.0', '9e676495'],
+    guard: 'reads',
+    matches:
+      /^\/v1\/problems\S* items \d+ message: "Key .* was paused .* became "Tasks of key .* have waited /,
+    reason:
+      'The sentence about a paused key leads with the wait of its tasks. Its kind and its numbers stay.',
+  },
+  {
     releases: ['1949d6b', '465b791', 'ec917450'],
     guard: 'declarations',
     matches: / gains the required member /,
