@@ -61,6 +61,12 @@ describe('A list of statements', () => {
     expect(renewList(list, [sampleOf(select.text, 7)], texts)).toEqual(list);
   });
 
+  it('keeps a statement that may scan only for a text that no other statement has', () => {
+    const scans = ['one', 'two'].map((reason) => sampleOf(`${select.text} /* scan: ${reason} */`));
+    expect(renewList([], scans, texts)).toMatchObject([scans[0]]);
+    expect(renewList([], [...scans, select], texts)).toEqual(list);
+  });
+
   it('moves the times of a sample to the present, except the first and the last time', () => {
     const times = '["2026-12-31 23:00:00.000","9999-12-31 23:59:59"]';
     const sample = sampleOf('SELECT ?, ?', times, [{ time: Date.UTC(2027, 0, 2) }, { time: 0 }]);

@@ -53,7 +53,22 @@ export const findUnplanned = (list: readonly ListedSample[], texts: readonly Sto
   return texts.filter(({ id, isStatement }) => isStatement && !planned.has(id));
 };
 
-/** Drops the outdated samples, and adds those of new statements. The other lines of the file stay as they are. */
+/** A statement that may read a whole table or index names the reason in a comment. */
+export const mayScan = ({ text }: Sample): boolean => text.includes('/* scan:');
+
+/** No test explains a statement that may scan. Its sample only shows that a text of `store/` was sent. */
+const withoutSpareScans = (list: readonly ListedSample[]): ListedSample[] => {
+  const kept = list.filter((sample) => !mayScan(sample));
+  const covered = new Set(kept.flatMap(({ textIds }) => textIds));
+  for (const sample of list) {
+    if (sample.textIds.every((id) => covered.has(id))) continue;
+    kept.push(sample);
+    for (const id of sample.textIds) covered.add(id);
+  }
+  return kept;
+};
+
+/** Drops the outdated samples, and adds those of new statements. A listed sample is preferred to a new one. */
 export const renewList = (
   list: readonly ListedSample[],
   sent: readonly Sample[],
@@ -62,9 +77,11 @@ export const renewList = (
   const outdated = new Set(findOutdated(list, texts));
   const kept = list.filter((sample) => !outdated.has(sample));
   const idsIn = (statement: string) => texts.filter((text) => isPartOf(text, statement)).map(({ id }) => id);
-  return [...kept, ...findUnlisted(kept, sent)]
-    .map((sample) => ({ ...sample, textIds: [...new Set(idsIn(sample.text))].sort() }))
-    .sort((left, right) => (left.text < right.text ? -1 : 1));
+  const all = [...kept, ...findUnlisted(kept, sent)].map((sample) => ({
+    ...sample,
+    textIds: [...new Set(idsIn(sample.text))].sort(),
+  }));
+  return withoutSpareScans(all).sort((left, right) => (left.text < right.text ? -1 : 1));
 };
 
 const sqlTime = /\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(\.\d{3})?/g;

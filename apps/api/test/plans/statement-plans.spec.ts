@@ -7,7 +7,7 @@ import '@spool/test-bed/support/spool.js';
 import { readRecordedSamples } from '@spool/test-bed/support/statement-recorder.js';
 import type { Sample } from '@spool/test-bed/support/statement-samples.js';
 import { countRowsLookedAt, explain, readPlan, type RecordedStatement } from '../support/query-plan.js';
-import { findUnlisted, readList, renewList, statementOf, writeList } from './statement-list.js';
+import { findUnlisted, mayScan, readList, renewList, statementOf, writeList } from './statement-list.js';
 import { sampleRareStatements } from './rare-statements.js';
 import { readStoreTexts } from './store-texts.js';
 
@@ -42,8 +42,6 @@ const withExistingKeys = ({ text, parameters }: RecordedStatement): RecordedStat
 
 const takesLocks = ({ text }: RecordedStatement): boolean =>
   !/^(SELECT|WITH|\()/.test(text) || /FOR UPDATE|FOR SHARE|LOCK IN SHARE MODE/.test(text);
-/** A statement that may read a whole table or index names the reason in a comment. */
-const mayScan = ({ text }: RecordedStatement): boolean => text.includes('/* scan:');
 
 const sent = [...(await sampleRareStatements()), ...readRecordedSamples()];
 if (process.env['SPOOL_RECORD_STATEMENTS'] !== undefined)
