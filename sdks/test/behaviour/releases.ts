@@ -4,7 +4,7 @@ import type { Build } from '../support/builds.js';
 export const releases: readonly Required<Build>[] = [
   { name: '0.5.0', commit: '5ae7acbf', recording: '0.5.0' },
   { name: '0.6.0', commit: 'cb30a0a4', recording: '0.6.0' },
-  // The libraries changed between the recordings that are named after these versions and these commits.
+  // The libraries of these two releases are recorded under their commits.
   { name: '0.7.0', commit: '82200945', recording: '82200945' },
   { name: '0.8.0', commit: '9e676495', recording: '9e676495' },
 ];
