@@ -12,7 +12,8 @@ const synonymWeight = 0.8;
 const supportWeight = 0.3;
 
 /** These pages are for contributors, and mention nearly every subject in passing. */
-const projectPages = /^\/(ARCHITECTURE|CHANGELOG|CONTRIBUTING|docs\/writing|(bench|prove|tools)\/)/;
+const projectPages =
+  /^\/(ARCHITECTURE|CHANGELOG|CONTRIBUTING|docs\/(contributing|writing)|(bench|prove|site|tools)\/)/;
 /** These pages name nearly every subject too, but a question is better answered by a guide. */
 const generatedPages = /^\/docs\/reference\/(commands|routes\/|library-apis\/)/;
 const weightOf = (/** @type {string} */ address) =>

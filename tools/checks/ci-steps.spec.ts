@@ -18,9 +18,10 @@ describe('.ci/run', () => {
     expect(list('all').slice(0, list().length)).toEqual(list());
   });
 
-  it('has the steps that CONTRIBUTING.md describes', () => {
-    expect(matchesOf('CONTRIBUTING.md', /^\| `(\w+)` +\| default /gm)).toEqual(list());
-    expect(matchesOf('CONTRIBUTING.md', /^\| `(\w+)` +\| (?:default|`all`) /gm)).toEqual(list('all'));
+  it('has the steps that the README of the tests describes', () => {
+    const page = 'tools/testing/README.md';
+    expect(matchesOf(page, /^\| `(\w+)` +\| default /gm)).toEqual(list());
+    expect(matchesOf(page, /^\| `(\w+)` +\| (?:default|`all`) /gm)).toEqual(list('all'));
   });
 
   it('selects the named steps', () => {

@@ -103,7 +103,7 @@ export async function startDatabases(servers, { directory, browser }) {
 export function describeCoverage(servers) {
   const covered = servers.map(({ name }) => name).join(' and ');
   const missing = Object.values(serverNames).filter((name) => !covered.includes(name));
-  const advice = missing.map((name) => ` Not covered: ${name}. CONTRIBUTING.md says how to add it.`);
+  const advice = missing.map((name) => ` Not covered: ${name}. tools/testing/README.md says how to add it.`);
   return `Covered: ${covered}.${advice.join('')}`;
 }
 

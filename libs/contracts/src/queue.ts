@@ -158,7 +158,7 @@ export const breakerStatus = z.object({
 });
 export type BreakerStatus = z.infer<typeof breakerStatus>;
 
-/** A queue's configuration. Every setting has a default. CONTRIBUTING.md says how to add one. */
+/** A queue's configuration. Every setting has a default. docs/contributing/recipes.md says how to add one. */
 export const queueConfiguration = z.strictObject({
   maxAttempts: wholeNumber(1, limits.attempts)
     .default(5)

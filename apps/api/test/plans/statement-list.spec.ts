@@ -20,7 +20,7 @@ const sampleOf = (text, ...parameters) => ({ text, parameters, sentAtMs: Date.UT
 const select = sampleOf('SELECT id FROM tasks FORCE INDEX (PRIMARY) WHERE id = ?', 1);
 const list = renewList([], [select, sampleOf('COMMIT')], texts);
 
-describe('The list of statements (to renew it, see "A statement" in CONTRIBUTING.md)', () => {
+describe('The list of statements (to renew it, see docs/contributing/recipes.md#a-statement)', () => {
   const [listed, stored] = [readList(), readStoreTexts()];
 
   it('has each statement of store/', () => {
