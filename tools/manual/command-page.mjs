@@ -8,7 +8,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'rolldown';
 
 /** @typedef {{ runProgram: (words: string[], surroundings: object) => Promise<number> }} Program */
-/** @typedef {{ name: string, usage: string, description: string, help: string, commands: Command[] }} Command */
+/** @typedef {{ name: string, description: string, help: string, commands: Command[] }} Command */
 
 /** Loads the sources once. To start the built program for each command would take a minute. */
 async function loadProgram() {
@@ -57,10 +57,8 @@ async function readCommand(words) {
     .filter((section) => !/^(Global Options|Commands):/.test(section))
     .map((section) => section.replace(/\n {2}-h, --help .*/, ''))
     .filter((section) => section !== 'Options:');
-  const name = ['spool', ...words].join(' ');
   return {
-    name,
-    usage: [name, ...(usage.match(/[<[](?!options)\S+/g) ?? [])].join(' '),
+    name: ['spool', ...words].join(' '),
     description: `${description.replaceAll(/\s+/g, ' ').replace(/\.$/, '')}.`.replaceAll(
       /--[a-z-]+|\b[A-Z]+_[A-Z_]+/g,
       '`$&`',
@@ -73,10 +71,16 @@ async function readCommand(words) {
 }
 
 /** @type {(command: Command) => string[]} */
-const listOf = ({ name, usage, description, commands }) =>
-  commands.length > 0
-    ? commands.flatMap(listOf)
-    : [`- [\`${usage}\`](#${name.replaceAll(' ', '-')}): ${description}`];
+const subcommandsOf = ({ commands }) =>
+  commands.flatMap((command) => (command.commands.length > 0 ? subcommandsOf(command) : [command.name]));
+
+/** One line of the index. The section of each subcommand has its description. @param {Command} command */
+function entryOf(command) {
+  /** @type {(label: string, name: string) => string} */
+  const link = (label, name) => `[\`${label}\`](#${name.replaceAll(' ', '-')})`;
+  const links = subcommandsOf(command).map((name) => link(name.slice(command.name.length + 1), name));
+  return `- ${link(command.name, command.name)}: ${command.description} ${links.join(', ')}`.trimEnd();
+}
 
 const blockOf = (/** @type {string} */ help) => `\`\`\`text\n${help}\n\`\`\``;
 
@@ -138,7 +142,7 @@ export async function commandPage() {
     '<!-- `npm run docs:reference` writes this page from the help texts in apps/cli/src. -->',
     'This page has the `--help` of every `spool` command. The [guide](command-line.md) shows the common commands, and the [specification](../specification/command-line.md) has the rules that apply to all commands.',
     '## All commands',
-    listOf(program).join('\n'),
+    program.commands.map(entryOf).join('\n'),
     '## Options of every command',
     blockOf(program.help),
     '## Options of several commands',

@@ -148,7 +148,8 @@ describe.each([
     }
     expect(wrong).toEqual([]);
     const manual = readFileSync(inRepository('docs/reference/commands.md'), 'utf8');
-    const commands = [...manual.matchAll(/^- \[`spool ([a-z -]*[a-z])/gm)].map(([, name]) => name);
+    const names = manual.match(/(?<=^#+ spool ).*/gm) ?? [];
+    const commands = names.filter((name) => !names.some((other) => other.startsWith(`${name} `)));
     expect(commands.length).toBeGreaterThan(100);
     const missing = commands.filter((name) => !ran.some((line) => line.startsWith(`${name} `)));
     expect(missing.filter((name) => !otherwise.test(name))).toEqual([]);

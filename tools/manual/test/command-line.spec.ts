@@ -270,10 +270,17 @@ const commandsOf = async (words: readonly string[] = []): Promise<string[][]> =>
 
 describe('docs/reference/commands.md', () => {
   it('lists every command as its help describes it', async () => {
-    const rows = readFileSync(inRepository('docs/reference/commands.md'), 'utf8').matchAll(
-      /^- \[`(spool .*?)`\]\S+: (.*)$/gm,
+    const page = readFileSync(inRepository('docs/reference/commands.md'), 'utf8');
+    const sections = [...page.matchAll(/^#+ (spool .*)\n\n(.*)\n\n```text\nUsage: (.*)/gm)];
+    const commands = sections.filter(
+      ([, name]) => !sections.some(([, other]) => other.startsWith(`${name} `)),
     );
-    const listed = [...rows].map(([, usage, description = '']) => [usage, description.replaceAll('`', '')]);
+    const index = page.split('\n## ').find((part) => part.startsWith('All commands'));
+    for (const [, name] of commands) expect(index).toContain(`(#${name.replaceAll(' ', '-')})`);
+    const listed = commands.map(([, name, description, usage]) => [
+      [name, ...(usage.match(/[<[](?!options)\S+/g) ?? [])].join(' '),
+      description.replaceAll('`', ''),
+    ]);
     expect(listed).toEqual(await commandsOf());
     expect(listed.length).toBeGreaterThan(100);
   });
