@@ -27,7 +27,7 @@ const shared = { ...common, runtime: '<rootDir>/tools/testing/jest/shared-runtim
 const sandboxed = [
   '<rootDir>/apps/api/src/core/long-poll/long-poll-queue.spec.ts',
   '<rootDir>/apps/api/src/core/long-poll/long-poll-queues.spec.ts',
-  '<rootDir>/apps/api/src/core/transaction/blocked-connections.spec.ts',
+  '<rootDir>/apps/api/src/core/batching/blocked-connections.spec.ts',
   '<rootDir>/apps/api/src/database/commit-watch.spec.ts',
   '<rootDir>/apps/api/src/features/events/events.service.spec.ts',
   '<rootDir>/apps/api/src/http/request-body.spec.ts',

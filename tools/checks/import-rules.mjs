@@ -24,7 +24,7 @@ const layers = [
   ['config'],
   ['shared'],
 ];
-const layersOfCore = ['long-poll', 'claim', 'change', 'transaction'];
+const layersOfCore = ['long-poll', 'claim', 'change', 'transaction', 'batching', 'replica', 'statistics'];
 const layersWithSql = ['store', 'database'];
 
 /** The features of the console, from the top down. A feature imports only those in the rows below it. */

@@ -5,7 +5,7 @@ import type { Logger } from 'pino';
 import { type Config, CONFIG, serviceUrl } from './config/config.js';
 import { CoreModule } from './core/core.module.js';
 import { Notifier } from './core/transaction/notifier.js';
-import { QueueStatsRecorder } from './core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from './core/statistics/stats-recorder.js';
 import { TaskTransactions } from './core/transaction/task-transactions.js';
 import { databaseServerOf, readDataSourceOptions } from './database/data-source.js';
 import { Database, urgentPoolSize } from './database/database.js';
@@ -15,6 +15,7 @@ import { AlertsModule } from './features/alerts/alerts.module.js';
 import { usualPace } from './features/alerts/news.js';
 import { SendAlerts } from './features/alerts/send-alerts.job.js';
 import { AlertSender } from './features/alerts/sender.js';
+import { bookmarksJobs, BookmarksModule } from './features/bookmarks/bookmarks.module.js';
 import { deadTasksJobs, DeadTasksModule } from './features/dead-tasks/dead-tasks.module.js';
 import { encryptionJobs, EncryptionModule } from './features/encryption/encryption.module.js';
 import { EventsModule } from './features/events/events.module.js';
@@ -44,6 +45,7 @@ import { type Tracing, TRACING } from './telemetry/tracing.js';
 const features = [
   AccessModule,
   AlertsModule,
+  BookmarksModule,
   DeadTasksModule,
   EncryptionModule,
   EventsModule,
@@ -67,6 +69,7 @@ const jobsProvider: Provider = {
     PushTasks,
     SendAlerts,
     ...accessJobs,
+    ...bookmarksJobs,
     ...deadTasksJobs,
     ...encryptionJobs,
     ...failoverJobs,

@@ -5,9 +5,9 @@ import { changeTasks, promotedFor } from '@spool/api/core/change/change-tasks.js
 import { arrivalOf, insertPlaced, placeTasks } from '@spool/api/core/change/insert.js';
 import type { ClaimedTask } from '@spool/api/core/claim/lease-tasks.js';
 import { type Claim, claimTasks } from '@spool/api/core/claim/claim.js';
-import { loadLockedTasks, type Outcome } from '@spool/api/core/transaction/locked-tasks.js';
+import { loadLockedTasks, type Outcome } from '@spool/api/core/change/locked-tasks.js';
 import { Notifier } from '@spool/api/core/transaction/notifier.js';
-import { QueueStatsRecorder } from '@spool/api/core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '@spool/api/core/statistics/stats-recorder.js';
 import { TaskTransactions } from '@spool/api/core/transaction/task-transactions.js';
 import { connectDataSource } from '@spool/api/database/data-source.js';
 import { Database } from '@spool/api/database/database.js';

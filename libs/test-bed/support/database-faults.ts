@@ -3,7 +3,7 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import { createConnection } from 'mysql2/promise';
 import { Notifier } from '@spool/api/core/transaction/notifier.js';
-import { QueueStatsRecorder } from '@spool/api/core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '@spool/api/core/statistics/stats-recorder.js';
 import { type TaskTransaction, TaskTransactions } from '@spool/api/core/transaction/task-transactions.js';
 import type { Database } from '@spool/api/database/database.js';
 import { times } from '@spool/api/shared/timers.js';

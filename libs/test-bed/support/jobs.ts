@@ -1,5 +1,5 @@
 import type { Type } from '@nestjs/common';
-import { QueueStatsRecorder } from '@spool/api/core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '@spool/api/core/statistics/stats-recorder.js';
 import type { SpoolApplication } from '@spool/api/create-application.js';
 import { type Job, JOBS, JobScheduler } from '@spool/api/scheduler/job-scheduler.js';
 

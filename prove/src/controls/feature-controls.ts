@@ -238,7 +238,7 @@ export const featureControls: readonly Control[] = [
   },
   {
     name: 'a bookmark never goes back for the tasks of other replicas',
-    layers: wrongApi('store/claim/bookmarks.js', 'this.notice(firstMs);', ''),
+    layers: wrongApi('store/bookmarks/bookmarks.js', 'this.notice(firstMs);', ''),
     reason: /^stuck: another replica overlooks task/,
     trouble: 'none',
     workload: 'early-tasks',

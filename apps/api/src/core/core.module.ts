@@ -17,7 +17,7 @@ import { LeaseGrace } from './lease-grace.js';
 import { ScanPacer } from './scan-pacer.js';
 import { CounterShards } from './transaction/counter-shards.js';
 import { Notifier } from './transaction/notifier.js';
-import { QueueStatsRecorder } from './transaction/stats-recorder.js';
+import { QueueStatsRecorder } from './statistics/stats-recorder.js';
 import { TaskTransactions } from './transaction/task-transactions.js';
 
 const providers: Provider[] = [

@@ -91,7 +91,7 @@ const providers: Provider[] = [
  *
  * While a backup or another long transaction is open, the indexes keep the entries of all tasks that have
  * ended. To skip those entries, a replica starts reading a queue at a saved position, called a bookmark
- * (`store/claim/bookmarks.ts`). For a thread, the saved position is `threads.line_start`. ADR 49 says why
+ * (`store/bookmarks/bookmarks.ts`). For a thread, the saved position is `threads.line_start`. ADR 49 says why
  * that is safe.
  *
  * ## Migrations

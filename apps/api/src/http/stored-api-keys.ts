@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Logger } from 'pino';
-import { CallBatcher } from '../core/transaction/call-batcher.js';
+import { CallBatcher } from '../core/batching/call-batcher.js';
 import { Database, UrgentDatabase } from '../database/database.js';
 import { type ApiKeyRecord, findApiKeys, touchApiKey } from '../store/access/api-keys.js';
 import { LOGGER } from '../telemetry/logger.js';

@@ -5,7 +5,7 @@ import { lapseAtOnce, until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { freshName, startSpool, type TestSpool } from '@spool/test-bed/support/spool.js';
 import { idsOf, TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../src/core/statistics/stats-recorder.js';
 import type { SpoolApplication } from '../../src/create-application.js';
 import { ExpireLeases } from '../../src/features/leases/expire-leases.job.js';
 

@@ -5,10 +5,10 @@ import type { Sql } from '../../src/database/pipelined-session.js';
 import { findSealedIdToken } from '../../src/store/access/sessions.js';
 import { insertProviderSignIn } from '../../src/store/access/sign-ins.js';
 import { renewLease, settleMessage, storeWorking } from '../../src/store/alerts/alert-channels.js';
-import { findFirstDue } from '../../src/store/claim/bookmarked-reads.js';
+import { findFirstDue } from '../../src/store/bookmarks/bookmarked-reads.js';
 import { findQueuesWithLanes } from '../../src/store/claim/idle-queues.js';
 import { indexStart } from '../../src/store/claim/ready-index.js';
-import { reportSlowQueues } from '../../src/store/claim/slow-queues.js';
+import { reportSlowQueues } from '../../src/store/bookmarks/slow-queues.js';
 import {
   deleteMissingCommit,
   readMissingCommits,
@@ -17,7 +17,7 @@ import {
 import { lockPrimary, storeLoss, storePrimary } from '../../src/store/failover/primary-server.js';
 import { raiseIds } from '../../src/store/failover/raise-ids.js';
 import { countJoinCauses } from '../../src/store/joins/join-causes.js';
-import { withLapseStopper } from '../../src/store/leases/stoppers.js';
+import { withLapseStopper } from '../../src/store/bookmarks/stoppers.js';
 import { readFillings } from '../../src/store/monitoring/queue-losses.js';
 import { selectOperationTasks } from '../../src/store/operations/operation-tasks.js';
 import { listPushSecrets, storeRefusal } from '../../src/store/push/push-targets.js';

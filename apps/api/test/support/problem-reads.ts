@@ -1,6 +1,6 @@
 import type { HealthProblem } from '@spool/contracts';
 import type { TestSpool } from '@spool/test-bed/support/spool.js';
-import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../src/core/statistics/stats-recorder.js';
 import { Database } from '../../src/database/database.js';
 import { alertsOf } from '../../src/features/alerts/alerts.js';
 import { ProblemFactsCache, ProblemsService } from '../../src/features/monitoring/problems.service.js';

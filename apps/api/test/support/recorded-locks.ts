@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { lockOrder } from '../../src/core/transaction/locked-tasks.js';
+import { lockOrder } from '../../src/core/transaction/lock-order.js';
 import { Database } from '../../src/database/database.js';
 import { PipelinedSession, type Sql } from '../../src/database/pipelined-session.js';
 import { HexBytes } from '../../src/database/statement-text.js';

@@ -23,7 +23,7 @@ import {
   storeBreakers,
 } from '../../store/claim/breakers.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
-import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
+import type { LockedTask, LockedTasks } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 
 /** A locked task whose attempt is ending, with the failure if there was one. */

@@ -12,9 +12,9 @@ import { deleteLeases } from '../../store/leases/leases.js';
 import { deleteTasks } from '../../store/tasks/tasks.js';
 import { type HoldRecord, storeHolds } from '../../store/threads/thread-holds.js';
 import { deleteThreads } from '../../store/threads/threads.js';
-import type { LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
+import type { LockedTask, LockedTasks, Outcome } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
-import { planThreads, type ThreadBatch, type ThreadPlans } from '../transaction/thread-plans.js';
+import { planThreads, type ThreadBatch, type ThreadPlans } from './thread-plans.js';
 import {
   type Change,
   changeOf,

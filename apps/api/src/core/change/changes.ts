@@ -2,9 +2,9 @@
 import { type DeadRoute, decideDeadRoute } from '@spool/thread-engine';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { HoldRecord } from '../../store/threads/thread-holds.js';
-import type { LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
+import type { LockedTask, LockedTasks, Outcome } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
-import type { PlannedMember, ThreadBatch, ThreadPlans } from '../transaction/thread-plans.js';
+import type { PlannedMember, ThreadBatch, ThreadPlans } from './thread-plans.js';
 
 /** An outcome with its task and the task's queue. */
 export type Change = Outcome & { readonly task: LockedTask; readonly queue: QueueRecord };

@@ -3,7 +3,7 @@ import { overtakeOf } from '@spool/thread-engine';
 import { dyingMs } from '../../shared/attempt-summary.js';
 import type { JoinTotals } from '../../store/joins/join-counts.js';
 import type { TaskStep } from '../../telemetry/tracing.js';
-import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
+import type { LockedTask, LockedTasks } from './locked-tasks.js';
 import { type Change, type FinalChange, isFinal, isRetained, routeOf, type Work } from './changes.js';
 
 /**

@@ -10,7 +10,7 @@ import {
 } from '@spool/thread-engine';
 import { changeTasks } from './change-tasks.js';
 import { threadIn } from './insert.js';
-import { loadLockedTasks, type LockedTasks, type Outcome } from '../transaction/locked-tasks.js';
+import { loadLockedTasks, type LockedTasks, type Outcome } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { comparableText } from '../../shared/exact-json.js';

@@ -11,7 +11,7 @@ import {
 } from '../../store/tasks/finished-tasks.js';
 import { deleteTags } from '../../store/tasks/task-tags.js';
 import { locateTasks } from '../../store/tasks/tasks.js';
-import { loadLockedTasks, type LockedTasks } from '../transaction/locked-tasks.js';
+import { loadLockedTasks, type LockedTasks } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks } from './change-tasks.js';
 import type { Promotions } from './changes.js';

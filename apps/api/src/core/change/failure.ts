@@ -2,7 +2,7 @@ import { decideFailure, deliverySignOf, lapsesAfter, type ProcessSign } from '@s
 import { fingerprintOf } from '../../shared/error-fingerprint.js';
 import { pushWorkerPrefix } from '../../store/claim/suspects.js';
 import { parseBackoff } from '../../store/tasks/tasks.js';
-import type { Failure, LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
+import type { Failure, LockedTask, LockedTasks, Outcome } from './locked-tasks.js';
 import { queueOf } from './changes.js';
 
 /** A failed attempt of a leased task. */

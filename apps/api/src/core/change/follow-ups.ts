@@ -5,7 +5,7 @@ import { idsOf, indexBy } from '../../shared/collections.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { markAwaited } from '../../store/tasks/awaited-outcomes.js';
 import { storeFollowUpIds } from '../../store/tasks/follow-up-ids.js';
-import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
+import type { LockedTask, LockedTasks } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { queueOf } from './changes.js';
 import { openWindows, requireNoConflict } from './deduplication.js';

@@ -9,7 +9,7 @@ import { type AuditContext, type Caller, coversQueue } from '../../shared/caller
 import { groupBy, idsOf, indexBy } from '../../shared/collections.js';
 import { type Lease, leaseKeyOf } from '../../store/leases/leases.js';
 import { locateTasks, type TaskLocation } from '../../store/tasks/tasks.js';
-import type { LockedTasks } from '../transaction/locked-tasks.js';
+import type { LockedTasks } from './locked-tasks.js';
 import type { SettleItem } from './settle.js';
 
 /** A report item in which a worker says which task it is running, with the call's audit context. */

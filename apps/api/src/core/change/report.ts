@@ -12,7 +12,7 @@ import {
   type LockedTask,
   type LockedTasks,
   lockLocated,
-} from '../transaction/locked-tasks.js';
+} from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { admissionOf, followUpsOf, lockFollowUpTargets } from './follow-up-targets.js';
 import { enqueueFollowUps } from './follow-ups.js';

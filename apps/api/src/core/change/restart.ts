@@ -24,7 +24,7 @@ import { lockQueueShared, type QueueRecord, readQueues } from '../../store/queue
 import { idempotencyKeyOf } from '../../store/tasks/task-attributes.js';
 import { knownIds } from '../../store/tasks/task-inserts.js';
 import type { HoldRecord } from '../../store/threads/thread-holds.js';
-import { loadLockedTasks, type LockedTask, type LockedTasks } from '../transaction/locked-tasks.js';
+import { loadLockedTasks, type LockedTask, type LockedTasks } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks, holdOfDeath } from './change-tasks.js';
 import { type Arrival, joinThreads, placeTasks, threadIn } from './insert.js';

@@ -11,7 +11,7 @@ import {
 import { keepJoinsOpen } from '../../store/joins/joins.js';
 import { lockQueuesShared } from '../../store/queues/queues.js';
 import { lockOrCreateThreads } from '../../store/threads/threads.js';
-import { loadLockedTasks, type LockedTasks } from '../transaction/locked-tasks.js';
+import { loadLockedTasks, type LockedTasks } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks } from './change-tasks.js';
 import { threadIn } from './insert.js';

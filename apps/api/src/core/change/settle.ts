@@ -11,7 +11,7 @@ import type { AuditContext } from '../../shared/caller.js';
 import { groupBy } from '../../shared/collections.js';
 import { recordAuditOfTasks } from '../../store/access/audit-log.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
-import type { LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
+import type { LockedTask, LockedTasks, Outcome } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { type AttemptEnd, countInBreakers } from './breakers.js';
 import { changeTasks, promotedFor } from './change-tasks.js';

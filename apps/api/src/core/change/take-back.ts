@@ -10,7 +10,7 @@ import {
   type LockedTask,
   type LockedTasks,
   type Outcome,
-} from '../transaction/locked-tasks.js';
+} from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks, promotedFor } from './change-tasks.js';
 import { failedOutcome } from './failure.js';

@@ -3,7 +3,7 @@ import { readClock } from '../../store/sql/clock.js';
 import { lockTasks } from '../../store/tasks/tasks.js';
 import { deleteHolds, type HoldRecord, readHolds, storeHolds } from '../../store/threads/thread-holds.js';
 import { lockOrCreateThreads, lockThreads, type ThreadIdentity } from '../../store/threads/threads.js';
-import { type LockedTasks, withLeases } from '../transaction/locked-tasks.js';
+import { type LockedTasks, withLeases } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { electHeads } from './change-tasks.js';
 

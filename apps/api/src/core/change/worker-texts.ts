@@ -6,7 +6,7 @@ import {
   stackWithoutUrlPasswords,
   withoutUrlPasswords,
 } from '@spool/contracts';
-import type { Failure } from '../transaction/locked-tasks.js';
+import type { Failure } from './locked-tasks.js';
 
 const typeCharacters = 200;
 /** Control characters except line feed, carriage return and tab. */

@@ -20,7 +20,7 @@ import {
 import { storeLapses } from '../../store/claim/suspects.js';
 import { deleteTags } from '../../store/tasks/task-tags.js';
 import { readPayloads } from '../../store/tasks/tasks.js';
-import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
+import type { LockedTask, LockedTasks } from './locked-tasks.js';
 import {
   type ChangeTo,
   isCancellation,

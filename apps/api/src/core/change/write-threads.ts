@@ -10,8 +10,8 @@ import {
   type ThreadUpdate,
   updateThreads,
 } from '../../store/threads/threads.js';
-import type { LockedTasks } from '../transaction/locked-tasks.js';
-import { demotedMembers, lineAfter, memberOf, writePins } from '../transaction/thread-plans.js';
+import type { LockedTasks } from './locked-tasks.js';
+import { demotedMembers, lineAfter, memberOf, writePins } from './thread-plans.js';
 import { type Promotion, type Promotions, staysLive, type Work } from './changes.js';
 import { inheritPriorities } from './priorities.js';
 

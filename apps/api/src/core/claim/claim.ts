@@ -19,7 +19,7 @@ import { isLimited, type QueueNow, type QueueRecord } from '../../store/queues/q
 import { markClaimed, type ReadyTask } from '../../store/claim/ready-index.js';
 import { ReadyReader } from '../../store/claim/ready-reader.js';
 import type { InsertedIds } from '../../store/tasks/task-inserts.js';
-import { QueueSeparated } from '../transaction/batch-errors.js';
+import { QueueSeparated } from '../batching/batch-errors.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { digestOf } from './type-filter.js';
 import { conflictOverLimits, findClaimedQueues, hasSameLimits } from './claimed-queues.js';

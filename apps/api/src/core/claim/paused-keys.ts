@@ -4,7 +4,7 @@
  */
 import { listOverrides } from '../../store/queues/overrides.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
-import type { PausedKeys } from '../transaction/replica-cache.js';
+import type { PausedKeys } from '../replica/replica-cache.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { type StoredRoom, unlimitedRoom } from './rooms.js';
 

@@ -3,7 +3,7 @@ import type { AuditContext } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
 import { recordAuditOfTasks } from '../../store/access/audit-log.js';
 import { changeTasks } from '../change/change-tasks.js';
-import { loadLockedTasks, type Outcome } from '../transaction/locked-tasks.js';
+import { loadLockedTasks, type Outcome } from '../change/locked-tasks.js';
 import type { TaskTransactions } from '../transaction/task-transactions.js';
 
 /**

@@ -13,16 +13,16 @@ import {
   sizeOfItems,
 } from '../change/report.js';
 import type { SettleItem, SettleResult } from '../change/settle.js';
-import { CallsRefused } from '../transaction/batch-errors.js';
-import { divideByCall } from '../transaction/call-batcher.js';
-import { Marks } from '../transaction/marks.js';
+import { CallsRefused } from '../batching/batch-errors.js';
+import { divideByCall } from '../batching/call-batcher.js';
+import { Marks } from '../../shared/marks.js';
 import {
   bytesPerWeight,
   type LockWatch,
   maxSharedWeight,
   QueueBatcher,
   type Sharing,
-} from '../transaction/queue-batcher.js';
+} from '../batching/queue-batcher.js';
 import { type TaskTransaction, TaskTransactions } from '../transaction/task-transactions.js';
 import { askedOf, type ClaimGroup, type ClaimRequest, mayReserve } from './claim-request.js';
 import { type Claim, claimTasks } from './claim.js';

@@ -1,7 +1,7 @@
 import type { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { pollQueues } from '../../store/claim/bookmarked-reads.js';
-import type { Bookmarks } from '../../store/claim/bookmarks.js';
+import { pollQueues } from '../../store/bookmarks/bookmarked-reads.js';
+import type { Bookmarks } from '../../store/bookmarks/bookmarks.js';
 import { readCounters } from '../../store/queues/counters.js';
 import {
   findQueuesWithLanes,

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { queueConfiguration } from '@spool/contracts';
-import { Bookmarks } from '../../store/claim/bookmarks.js';
+import { Bookmarks } from '../../store/bookmarks/bookmarks.js';
 import { Waiter } from './waiter.js';
 import { LongPollQueues } from './long-poll-queues.js';
 

@@ -3,7 +3,7 @@ import type { EndedJoin } from '@spool/contracts';
 import { isJoinOver } from '@spool/thread-engine';
 import type { Logger } from 'pino';
 import { arrivalOf, insertPlaced, placeTasks } from '../../core/change/insert.js';
-import { JobBatches } from '../../core/transaction/job-batches.js';
+import { JobBatches } from '../../core/batching/job-batches.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';

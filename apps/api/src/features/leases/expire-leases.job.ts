@@ -13,9 +13,9 @@ import {
   type LockedTask,
   type LockedTasks,
   type Outcome,
-} from '../../core/transaction/locked-tasks.js';
-import { JobBatches } from '../../core/transaction/job-batches.js';
-import type { LockWatch } from '../../core/transaction/queue-batcher.js';
+} from '../../core/change/locked-tasks.js';
+import { JobBatches } from '../../core/batching/job-batches.js';
+import type { LockWatch } from '../../core/batching/queue-batcher.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import { markPossiblyRun } from '../../store/claim/reservations.js';

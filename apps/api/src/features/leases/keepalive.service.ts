@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { type ItemRefusal, type KeepaliveItem, type KeepaliveResult, limits } from '@spool/contracts';
 import { checkToken, leaseExpiryMs } from '@spool/thread-engine';
 import { type LeaseHolder, refusalOf, withTokenStates } from '../../core/change/token-states.js';
-import { CallBatcher, divideByCall } from '../../core/transaction/call-batcher.js';
+import { CallBatcher, divideByCall } from '../../core/batching/call-batcher.js';
 import { mayBeOneCallersFault, UrgentDatabase } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { AuditContext } from '../../shared/caller.js';

@@ -1,10 +1,10 @@
-import { maxDelayMs } from '../../store/claim/bookmarks.js';
+import { maxDelayMs } from '../../store/bookmarks/bookmarks.js';
 import { pauseFactor } from '../../shared/time.js';
 import type { Database } from '../../database/database.js';
 import { inTurns } from '../../scheduler/turns.js';
 import { findLapsed, type LapsedLease, type LeasePosition } from '../../store/leases/leases.js';
-import { withLapseStopper } from '../../store/leases/stoppers.js';
-import { type Timed, timed } from '../../store/claim/timed-reads.js';
+import { withLapseStopper } from '../../store/bookmarks/stoppers.js';
+import { type Timed, timed } from '../../store/bookmarks/timed-reads.js';
 
 /**
  * Searching counts as slow once `searches` searches in a row have each taken at least `ms`. One is not enough, because

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { type LeaseCheck, limits } from '@spool/contracts';
-import { CallBatcher } from '../../core/transaction/call-batcher.js';
+import { CallBatcher } from '../../core/batching/call-batcher.js';
 import { Database } from '../../database/database.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';

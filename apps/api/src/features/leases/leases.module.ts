@@ -4,11 +4,9 @@ import { HttpModule } from '../../http/http.module.js';
 import { DequeueService } from './dequeue.service.js';
 import { ExchangeService } from './exchange.service.js';
 import { ExpireLeases } from './expire-leases.job.js';
-import { FindSlowReads } from './find-slow-reads.job.js';
 import { KeepaliveService } from './keepalive.service.js';
 import { LeaseCheckService } from './lease-check.service.js';
 import { ClaimController, LeasesController } from './leases.controller.js';
-import { MoveBookmarks } from './move-bookmarks.job.js';
 import { ParkBacklogs } from './park-backlogs.job.js';
 import { ProbeCommits } from './probe-commits.job.js';
 import { RecordWorkers } from './record-workers.job.js';
@@ -17,14 +15,7 @@ import { TakeBackService } from './take-back.service.js';
 import { WorkersController } from './workers.controller.js';
 import { WorkersService } from './workers.service.js';
 
-export const leasesJobs = [
-  ExpireLeases,
-  FindSlowReads,
-  MoveBookmarks,
-  ParkBacklogs,
-  ProbeCommits,
-  RecordWorkers,
-];
+export const leasesJobs = [ExpireLeases, ParkBacklogs, ProbeCommits, RecordWorkers];
 
 /**
  * Serves the calls of workers: dequeue, keepalive, complete, fail and exchange. A job ends the leases of silent

@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { lockRooms } from '../../core/claim/lock-rooms.js';
 import { parkRefused } from '../../core/claim/parking.js';
 import { unlimitedRoom } from '../../core/claim/rooms.js';
-import type { LongBacklog } from '../../core/transaction/long-backlogs.js';
+import type { LongBacklog } from '../../core/replica/long-backlogs.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { ReadyReader } from '../../store/claim/ready-reader.js';

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Page, Worker } from '@spool/contracts';
-import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../core/statistics/stats-recorder.js';
 import { Database } from '../../database/database.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { Cursors, textValue } from '../../shared/cursor.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../core/statistics/stats-recorder.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { readQueues } from '../../store/queues/queues.js';

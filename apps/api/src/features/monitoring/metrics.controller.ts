@@ -1,7 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import { routes } from '@spool/contracts';
 import { type Config, CONFIG } from '../../config/config.js';
-import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../core/statistics/stats-recorder.js';
 import { type Call, Serves } from '../../http/serves.js';
 import { coversQueue } from '../../shared/caller.js';
 import { Metrics } from '../../telemetry/metrics.js';

@@ -4,7 +4,7 @@ import { type HealthProblem, type HealthProblemQuery, type HealthProblems, limit
 import { longWaitMs } from '@spool/thread-engine';
 import { LeaseGrace } from '../../core/lease-grace.js';
 import type { ProblemFactsSource, ThreadFacts } from '../../core/problem-facts-source.js';
-import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../core/statistics/stats-recorder.js';
 import { isDatabaseDown, stallCauses } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { WriteRefusal } from '../../database/server-gate.js';

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { limits, type PushResponses, type RecentErrorQuery, type RecentErrors } from '@spool/contracts';
-import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../core/statistics/stats-recorder.js';
 import { Database } from '../../database/database.js';
 import { recentMs } from '../../shared/attempt-summary.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';

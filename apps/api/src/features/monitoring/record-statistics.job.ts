@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Job } from '../../scheduler/job-scheduler.js';
-import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../core/statistics/stats-recorder.js';
 
 /** Writes the statistics that this replica has counted in memory. */
 @Injectable()

@@ -10,7 +10,7 @@ import {
   type StatisticsPoint,
   type StatisticsQuery,
 } from '@spool/contracts';
-import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../core/statistics/stats-recorder.js';
 import { Database } from '../../database/database.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';

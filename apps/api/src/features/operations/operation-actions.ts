@@ -7,7 +7,7 @@ import { changePriorities, inheritPriorities } from '../../core/change/prioritie
 import { lockForRestart, readDeparted, restartDead, undoRestarts } from '../../core/change/restart.js';
 import { restoreCancelled } from '../../core/change/restore.js';
 import { changeHolds, type HoldDecision } from '../../core/change/thread-holds.js';
-import { loadLockedTasks, type LockedTask, type LockedTasks } from '../../core/transaction/locked-tasks.js';
+import { loadLockedTasks, type LockedTask, type LockedTasks } from '../../core/change/locked-tasks.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { countWithin } from '../../shared/collections.js';

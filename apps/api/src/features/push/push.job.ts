@@ -7,7 +7,7 @@ import { undoClaim } from '../../core/claim/undo-claim.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import type { AddressGuard } from '../../outbound/address-guard.js';
 import type { Notifier } from '../../core/transaction/notifier.js';
-import type { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
+import type { QueueStatsRecorder } from '../../core/statistics/stats-recorder.js';
 import type { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { Database } from '../../database/database.js';
 import { type AuditContext, systemAuditContext } from '../../shared/caller.js';

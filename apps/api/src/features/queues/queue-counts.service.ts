@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { limits } from '@spool/contracts';
-import { CallBatcher } from '../../core/transaction/call-batcher.js';
+import { CallBatcher } from '../../core/batching/call-batcher.js';
 import { Database } from '../../database/database.js';
 import { type CountedQueue, countQueues } from '../../store/queues/counters.js';
 

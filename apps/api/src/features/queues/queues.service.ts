@@ -62,7 +62,7 @@ import {
   checkThreadScope,
   targetOf,
 } from './queue-rules.js';
-import { removeSlowQueue } from '../../store/claim/slow-queues.js';
+import { removeSlowQueue } from '../../store/bookmarks/slow-queues.js';
 
 /** Configures, pauses, lists and deletes queues. */
 @Injectable()

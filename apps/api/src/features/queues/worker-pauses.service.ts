@@ -9,7 +9,7 @@ import {
 import { checkToken, noOverride, overrideAt, pauseAfterWorker } from '@spool/thread-engine';
 import { type PresentedToken, refusalOf, withTokenStates } from '../../core/change/token-states.js';
 import { toTermsResponse } from '../../core/limit-causes.js';
-import { KeyedCallBatchers } from '../../core/transaction/call-batcher.js';
+import { KeyedCallBatchers } from '../../core/batching/call-batcher.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { AuditContext } from '../../shared/caller.js';

@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { Logger } from 'pino';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { inTurns } from '../../scheduler/turns.js';
-import { JobBatches } from '../../core/transaction/job-batches.js';
+import { JobBatches } from '../../core/batching/job-batches.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import { batchesWithin } from '../../shared/collections.js';

@@ -10,7 +10,7 @@ import {
   hasDedupKey,
   keysOf,
 } from '../../core/change/deduplication.js';
-import { CallsRefused, QueueSeparated } from '../../core/transaction/batch-errors.js';
+import { CallsRefused, QueueSeparated } from '../../core/batching/batch-errors.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import { TransactionConflict } from '../../database/database-error.js';
 import { requireSharedThreads } from '../../shared/caller.js';

@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import type { EnqueuedTask, NewTask } from '@spool/contracts';
 import { LongPollQueues } from '../../core/long-poll/long-poll-queues.js';
-import { QueueSeparated } from '../../core/transaction/batch-errors.js';
-import { taskBatches } from '../../core/transaction/call-batcher.js';
-import { type Sharing, type LockWatch, QueueBatcher } from '../../core/transaction/queue-batcher.js';
-import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
+import { QueueSeparated } from '../../core/batching/batch-errors.js';
+import { taskBatches } from '../../core/batching/call-batcher.js';
+import { type Sharing, type LockWatch, QueueBatcher } from '../../core/batching/queue-batcher.js';
+import { QueueStatsRecorder } from '../../core/statistics/stats-recorder.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { type Idempotency, keyReused } from '../../http/idempotency.js';
 import type { AuditContext } from '../../shared/caller.js';

@@ -9,8 +9,8 @@ import {
   placeTasks,
 } from '../../core/change/insert.js';
 import type { DirectClaims } from '../../core/long-poll/direct-claims.js';
-import { CallsRefused } from '../../core/transaction/batch-errors.js';
-import { divideByCall } from '../../core/transaction/call-batcher.js';
+import { CallsRefused } from '../../core/batching/batch-errors.js';
+import { divideByCall } from '../../core/batching/call-batcher.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { RawJson, RedactedJson } from '../../http/json.js';

@@ -8,8 +8,8 @@ import {
   type LockedTask,
   type LockedTasks,
   type Outcome,
-} from '../../core/transaction/locked-tasks.js';
-import { JobBatches } from '../../core/transaction/job-batches.js';
+} from '../../core/change/locked-tasks.js';
+import { JobBatches } from '../../core/batching/job-batches.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';

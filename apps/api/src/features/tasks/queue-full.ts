@@ -1,7 +1,7 @@
 import type { EnqueuedTask } from '@spool/contracts';
 import { admitRequests } from '@spool/thread-engine';
 import type { Deduplicated } from '../../core/change/deduplication.js';
-import { divideByCall } from '../../core/transaction/call-batcher.js';
+import { divideByCall } from '../../core/batching/call-batcher.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 

@@ -4,7 +4,7 @@ import { checkToken } from '@spool/thread-engine';
 import { queueOf } from '../../core/change/changes.js';
 import { refusalOf, withTokenStates } from '../../core/change/token-states.js';
 import { cleanText } from '../../core/change/worker-texts.js';
-import { loadLockedTasks } from '../../core/transaction/locked-tasks.js';
+import { loadLockedTasks } from '../../core/change/locked-tasks.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import { errorOfRefusal } from '../../http/task-presenter.js';

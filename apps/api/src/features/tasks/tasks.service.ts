@@ -19,7 +19,7 @@ import { queueOf } from '../../core/change/changes.js';
 import { type DeletableTasks, deleteLocked, lockDeletable } from '../../core/change/delete.js';
 import { changePriorities } from '../../core/change/priorities.js';
 import { explainLimits } from '../../core/limit-causes.js';
-import { loadLockedTasks } from '../../core/transaction/locked-tasks.js';
+import { loadLockedTasks } from '../../core/change/locked-tasks.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { TransactionConflict } from '../../database/database-error.js';
 import { ScanPacer } from '../../core/scan-pacer.js';

@@ -11,7 +11,7 @@ import { decideRequestedHold, hasExpired } from '@spool/thread-engine';
 import { deleteDeadTasks } from '../../core/change/delete.js';
 import { lockForRestart, restartDead } from '../../core/change/restart.js';
 import { changeHolds, type HoldChange, type HoldDecision } from '../../core/change/thread-holds.js';
-import { JobBatches } from '../../core/transaction/job-batches.js';
+import { JobBatches } from '../../core/batching/job-batches.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { TransactionConflict } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';

@@ -3,7 +3,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import type { QueueWait } from './ready-index.js';
 import { revisionColumn } from '../queues/queues.js';
 import { selectEach } from '../sql/statements.js';
-import { withStoppersBefore } from '../leases/stoppers.js';
+import { withStoppersBefore } from '../bookmarks/stoppers.js';
 
 /**
  * How many of the newest commit markers go into the digest. Each writing transaction inserts a marker row, which is
@@ -76,7 +76,7 @@ interface Scan {
   readonly queueIds: readonly number[];
   readonly aheadMs: number;
   readonly maxEntries: number;
-  /** Whether to insert temporary rows that end the index scans (see `leases/stoppers.ts`). Needs a transaction. */
+  /** Whether to insert temporary rows that end the index scans (see `bookmarks/stoppers.ts`). Needs a transaction. */
   readonly hasStoppers: boolean;
 }
 

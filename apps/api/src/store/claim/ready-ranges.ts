@@ -111,7 +111,7 @@ const selectPresent = `
 
 /**
  * Leaves out the named types that have no live task in a queue. The range of each such type would run on through the
- * deleted entries of the next type (see `leases/stoppers.ts`), whereas this lookup ends at once.
+ * deleted entries of the next type (see `bookmarks/stoppers.ts`), whereas this lookup ends at once.
  */
 export const findPresentTypes = async (
   sql: Sql,

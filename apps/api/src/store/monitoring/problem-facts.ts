@@ -22,7 +22,7 @@ import { listQueues, pausedSinceMs, type QueueRecord } from '../queues/queues.js
 import { readRecentAttempts } from './recent-attempts.js';
 import type { RoomWatch } from './room-watch.js';
 import { type LateSchedule, readLateSchedules } from '../schedules/schedules.js';
-import { readSlowQueues, type SlowQueue } from '../claim/slow-queues.js';
+import { readSlowQueues, type SlowQueue } from '../bookmarks/slow-queues.js';
 import { readClock } from '../sql/clock.js';
 import { readStalledThreads, type StalledThread } from './stalled-threads.js';
 import { readStoppedOperations, type StoppedOperation } from './stopped-operations.js';

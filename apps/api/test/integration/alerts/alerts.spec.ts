@@ -14,7 +14,7 @@ import { type Delivery, loopbackAllowed, startReceiver } from '@spool/test-bed/s
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { AddressGuard } from '../../../src/outbound/address-guard.js';
-import { QueueStatsRecorder } from '../../../src/core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../../src/core/statistics/stats-recorder.js';
 import { Database } from '../../../src/database/database.js';
 import type { AlertMessage } from '../../../src/features/alerts/message.js';
 import { type AlertDependencies, SendAlerts } from '../../../src/features/alerts/send-alerts.job.js';

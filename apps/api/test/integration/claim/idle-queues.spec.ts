@@ -4,7 +4,7 @@ import { until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { hourMs, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 import { IdleQueues } from '../../../src/core/long-poll/idle-queues.js';
-import { Bookmarks, QueueBookmark } from '../../../src/store/claim/bookmarks.js';
+import { Bookmarks, QueueBookmark } from '../../../src/store/bookmarks/bookmarks.js';
 import { PruneFinished } from '../../../src/features/retention/prune.job.js';
 import { WorkersSeen } from '../../../src/store/leases/workers.js';
 

@@ -3,7 +3,7 @@ import { byHand, countRows, readRows } from '@spool/test-bed/support/database-fa
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { hourMs, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
 import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
-import { QueueStatsRecorder } from '../../../src/core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../../src/core/statistics/stats-recorder.js';
 import { problemReadsOf } from '../../support/problem-reads.js';
 
 const { spool, here } = setUpReplica();

@@ -9,9 +9,9 @@ import { idsOf, noBackoff, TaskCalls } from '@spool/test-bed/support/task-calls.
 import { deleteLocked, lockDeletable } from '../../../src/core/change/delete.js';
 import { applyReports } from '../../../src/core/change/report.js';
 import { claimTasks } from '../../../src/core/claim/claim.js';
-import { QueueBookmark } from '../../../src/store/claim/bookmarks.js';
+import { QueueBookmark } from '../../../src/store/bookmarks/bookmarks.js';
 import { Notifier } from '../../../src/core/transaction/notifier.js';
-import { QueueStatsRecorder } from '../../../src/core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../../src/core/statistics/stats-recorder.js';
 import { TaskTransaction, TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
 import { TypeFilter } from '../../../src/core/claim/type-filter.js';
 import type { Database } from '../../../src/database/database.js';

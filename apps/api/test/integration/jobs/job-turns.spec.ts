@@ -5,7 +5,7 @@ import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { OperationCalls, workOff } from '@spool/test-bed/support/operation-calls.js';
 import { enqueueMany, hourMs, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
 import { setUpTimers, steadyTransactions } from '@spool/test-bed/support/timers.js';
-import { QueueStatsRecorder } from '../../../src/core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../../src/core/statistics/stats-recorder.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
 import { ForgetDeletedQueues } from '../../../src/features/monitoring/forget-deleted-queues.job.js';
 import { Database } from '../../../src/database/database.js';

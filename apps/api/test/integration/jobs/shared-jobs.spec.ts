@@ -7,7 +7,7 @@ import { OperationCalls, workOff } from '@spool/test-bed/support/operation-calls
 import { setUpSibling, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { enqueueMany, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { setUpTimers, steadyTransactions } from '@spool/test-bed/support/timers.js';
-import { JobBatches } from '../../../src/core/transaction/job-batches.js';
+import { JobBatches } from '../../../src/core/batching/job-batches.js';
 import { Database } from '../../../src/database/database.js';
 import { CloseJoins } from '../../../src/features/joins/close-joins.job.js';
 import { PruneJoins } from '../../../src/features/joins/prune-joins.job.js';

@@ -11,7 +11,7 @@ import { makeDeadBatch } from '@spool/test-bed/support/picture.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { idsOf, parseResponse, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
 import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
-import { QueueStatsRecorder } from '../../../src/core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../../src/core/statistics/stats-recorder.js';
 import { Database } from '../../../src/database/database.js';
 import { GroupDeadTasks } from '../../../src/features/dead-tasks/group-dead-tasks.job.js';
 import { ProblemFactsCache, ProblemsService } from '../../../src/features/monitoring/problems.service.js';

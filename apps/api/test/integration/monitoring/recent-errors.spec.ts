@@ -7,7 +7,7 @@ import { eventually } from '@spool/test-bed/support/eventually.js';
 import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
 import { freshName, setUpSibling, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { hourMs, idsOf, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { QueueStatsRecorder } from '../../../src/core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../../src/core/statistics/stats-recorder.js';
 import { PruneHousekeeping } from '../../../src/features/retention/prune.job.js';
 
 // A stop would wait for the handler behind the connection that a test cuts.

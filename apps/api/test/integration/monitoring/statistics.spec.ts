@@ -15,7 +15,7 @@ import { writeStatistics } from '@spool/test-bed/support/jobs.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { hourMs, parseResponse, repeat, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
 import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
-import { QueueStatsRecorder } from '../../../src/core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../../src/core/statistics/stats-recorder.js';
 import { migrations } from '../../../src/database/migrations/index.js';
 import { readInstallationNumbers } from '../../../src/store/monitoring/installation-numbers.js';
 import { addStatistics, emptyHistogram, QueueStats } from '../../../src/store/monitoring/queue-stats.js';

@@ -16,7 +16,7 @@ import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { hourMs, parseResponse, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { Notifier } from '../../../src/core/transaction/notifier.js';
-import { QueueStatsRecorder } from '../../../src/core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../../src/core/statistics/stats-recorder.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
 import { Database } from '../../../src/database/database.js';
 import { PipelinedSession, type Sql } from '../../../src/database/pipelined-session.js';

@@ -10,7 +10,7 @@ import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-rec
 import { freshName, setUpSibling, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { hourMs, noBackoff, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { setUpTimers } from '@spool/test-bed/support/timers.js';
-import { QueueStatsRecorder } from '../../../src/core/transaction/stats-recorder.js';
+import { QueueStatsRecorder } from '../../../src/core/statistics/stats-recorder.js';
 import { SendAlerts } from '../../../src/features/alerts/send-alerts.job.js';
 import { GroupDeadTasks } from '../../../src/features/dead-tasks/group-dead-tasks.job.js';
 import { PruneQuotes } from '../../../src/features/retention/prune-quotes.job.js';

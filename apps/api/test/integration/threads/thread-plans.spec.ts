@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { setUpStore } from '@spool/test-bed/support/bare-store.js';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { readRows } from '@spool/test-bed/support/database-faults.js';
-import type { Outcome } from '../../../src/core/transaction/locked-tasks.js';
+import type { Outcome } from '../../../src/core/change/locked-tasks.js';
 
 const store = setUpStore();
 let first: string;

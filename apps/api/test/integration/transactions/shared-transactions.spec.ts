@@ -17,7 +17,7 @@ import {
 } from '@spool/test-bed/support/task-calls.js';
 import { productionTimes, setUpTimers, steadyTransactions } from '@spool/test-bed/support/timers.js';
 import { Poller, pollEveryMs } from '../../../src/core/long-poll/poller.js';
-import { QueueBookmark } from '../../../src/store/claim/bookmarks.js';
+import { QueueBookmark } from '../../../src/store/bookmarks/bookmarks.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
 import { UrgentDatabase } from '../../../src/database/database.js';
 import { PipelinedSession } from '../../../src/database/pipelined-session.js';

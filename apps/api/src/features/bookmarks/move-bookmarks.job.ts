@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { maxDelayMs, type QueueBookmark } from '../../store/claim/bookmarks.js';
+import { maxDelayMs, type QueueBookmark } from '../../store/bookmarks/bookmarks.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { pauseFactor } from '../../shared/time.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
-import { findFirstDue } from '../../store/claim/bookmarked-reads.js';
+import { findFirstDue } from '../../store/bookmarks/bookmarked-reads.js';
 import { type Bookmark, indexStart } from '../../store/claim/ready-index.js';
 
 const intervalMs = 100;

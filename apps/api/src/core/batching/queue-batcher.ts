@@ -4,9 +4,8 @@ import { times } from '../../shared/timers.js';
 import type { TransactionPurpose } from '../../telemetry/transaction-kinds.js';
 import { CallsRefused, QueueSeparated } from './batch-errors.js';
 import { KeyedCallBatchers, taskBatches } from './call-batcher.js';
-import type { TaskTransactions } from './task-transactions.js';
-import { Marks } from './marks.js';
-import type { SeparatedQueues } from './separated-queues.js';
+import { Marks } from '../../shared/marks.js';
+import type { SeparatedQueues, Separation } from './separated-queues.js';
 
 /**
  * Which calls may share a transaction with a given call:
@@ -90,7 +89,7 @@ export class QueueBatcher<Call extends object, Result> {
 
   /** `work` runs one transaction, and returns the result of each call by position. */
   constructor(
-    private readonly transactions: Pick<TaskTransactions, 'separated' | 'spansQueues'>,
+    private readonly transactions: Separation,
     private readonly work: (calls: readonly Call[], watch: LockWatch) => Promise<readonly Result[]>,
     private readonly options: QueueBatcherOptions<Call>,
   ) {

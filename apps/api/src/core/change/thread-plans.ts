@@ -24,7 +24,7 @@ import {
   type ThreadMember,
   type ThreadRecord,
 } from '../../store/threads/threads.js';
-import type { TaskTransaction } from './task-transactions.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
 
 /** A locked thread and the changes to it. */
 export interface ThreadBatch {

@@ -1,12 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Logger } from 'pino';
-import { QueueBookmark } from '../../store/claim/bookmarks.js';
+import { QueueBookmark } from '../../store/bookmarks/bookmarks.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { pauseFactor } from '../../shared/time.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
-import { timeReadFromStart } from '../../store/claim/bookmarked-reads.js';
-import { reportSlowQueues } from '../../store/claim/slow-queues.js';
+import { timeReadFromStart } from '../../store/bookmarks/bookmarked-reads.js';
+import { reportSlowQueues } from '../../store/bookmarks/slow-queues.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { Metrics } from '../../telemetry/metrics.js';
 

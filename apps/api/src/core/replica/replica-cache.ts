@@ -1,11 +1,11 @@
 import { BoundedMap } from '../../shared/collections.js';
-import { Bookmarks } from '../../store/claim/bookmarks.js';
+import { Bookmarks } from '../../store/bookmarks/bookmarks.js';
 import type { OverrideNow } from '../../store/queues/overrides.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { Feature } from '../../store/schema-floor.js';
 import type { TaskLocation } from '../../store/tasks/tasks.js';
 import { LongBacklogs } from './long-backlogs.js';
-import { Marks } from './marks.js';
+import { Marks } from '../../shared/marks.js';
 
 const maxQueues = 10_000;
 const maxLocations = 100_000;

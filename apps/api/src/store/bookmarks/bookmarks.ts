@@ -8,8 +8,8 @@
  * - A "sweep" begins at the start of the index, and moves the bookmark back if it finds an earlier task.
  */
 import { BoundedMap } from '../../shared/collections.js';
-import { type Bookmark, indexStart } from './ready-index.js';
-import type { ReadyNotices } from './ready-notices.js';
+import { type Bookmark, indexStart } from '../claim/ready-index.js';
+import type { ReadyNotices } from '../claim/ready-notices.js';
 
 /**
  * Another replica can add a task at a position that this replica's bookmark skips. This is the longest time for which

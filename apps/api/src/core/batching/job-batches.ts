@@ -1,6 +1,6 @@
 import { isBlocked, isDatabaseDown } from '../../database/database-error.js';
 import type { LockWatch } from './queue-batcher.js';
-import type { TaskTransactions } from './task-transactions.js';
+import type { Separation } from './separated-queues.js';
 
 export interface JobWork<Item> {
   readonly keyOf: (item: Item) => string;
@@ -30,7 +30,7 @@ export class JobBatches<Item> {
   private lastLook: Promise<unknown> = Promise.resolve();
 
   constructor(
-    private readonly transactions: Pick<TaskTransactions, 'separated' | 'spansQueues'>,
+    private readonly transactions: Separation,
     private readonly work: JobWork<Item>,
   ) {}
 

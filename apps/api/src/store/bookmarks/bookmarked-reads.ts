@@ -1,7 +1,7 @@
 /**
  * Reads that use or maintain a queue's bookmark: a position in the ready index from which reads start, to skip deleted
  * entries (see `bookmarks.ts`). Reads from a bookmark need a transaction, because they insert temporary rows that end
- * the scan (see `leases/stoppers.ts`).
+ * the scan (see `bookmarks/stoppers.ts`).
  */
 import type { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -23,7 +23,7 @@ import {
   stoppedAtEnds,
   waitOf,
   type WaitRow,
-} from './ready-index.js';
+} from '../claim/ready-index.js';
 import { revisionColumn } from '../queues/queues.js';
 import { selectEach } from '../sql/statements.js';
 import { type Timed, timed } from './timed-reads.js';

@@ -12,55 +12,7 @@ import { type Lease, leaseKeyOf, lockLeases } from '../../store/leases/leases.js
 import { lockQueueShared, type QueueRecord, readQueues, readQueuesNow } from '../../store/queues/queues.js';
 import { type LiveTask, locateTasks, lockTasks, type TaskLocation } from '../../store/tasks/tasks.js';
 import { lockThreads, type ThreadMember, type ThreadRecord } from '../../store/threads/threads.js';
-import type { TaskTransaction } from './task-transactions.js';
-
-/**
- * To avoid deadlocks, every transaction locks tables in this order, and rows within a table by primary key. Unlisted
- * tables have no contention: their rows are new, or belong to a task or thread that the transaction has locked. The
- * same goes for the rows inserted when a task moves to `dead_tasks` or `finished_tasks`.
- *
- * There are three exceptions:
- * - A claim may lock `tasks` after `leases` (in an exchange), `breakers`, `rate_buckets` and `suspect_holders`. That is
- *   safe, because it skips locked tasks instead of waiting for them.
- * - Choosing a thread's head may lock another task of the locked thread after `leases`. Only a claim can hold that
- *   task's lock, and a claim never waits for a thread.
- * - The first use of exact numbers in a payload or result is recorded in `schema_floor` last, because it is known only
- *   at the end of the transaction. This can deadlock with the installation's first use of another feature, and is then
- *   retried.
- */
-export const lockOrder = [
-  'primary_server',
-  'idempotency_keys',
-  'operations',
-  'schedules',
-  'queues',
-  'push_targets',
-  'schema_floor',
-  'overrides',
-  'alert_channels',
-  'alert_silences',
-  'dedup_keys',
-  'dead_tasks',
-  'joins',
-  'threads',
-  'tasks',
-  'leases',
-  'breakers',
-  'finished_tasks',
-  'operation_tasks',
-  'operation_creations',
-  'error_group_folds',
-  'error_groups',
-  'change_marks',
-  'rate_buckets',
-  'suspect_holders',
-  'lanes',
-  'join_counts',
-  'counters',
-  'operation_counts',
-  'recent_attempts',
-  'slow_queues',
-] as const;
+import type { TaskTransaction } from '../transaction/task-transactions.js';
 
 /** The error of a failed attempt, cleaned and truncated. */
 export interface Failure {

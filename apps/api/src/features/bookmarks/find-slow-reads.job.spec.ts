@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { Bookmarks } from '../../store/claim/bookmarks.js';
+import { Bookmarks } from '../../store/bookmarks/bookmarks.js';
 import { FindSlowReads } from './find-slow-reads.job.js';
 
 /** Whether a busy queue has a bookmark after ten runs, in which the server reports these times again and again. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { rankOf } from '@spool/thread-engine';
-import { indexStart } from './ready-index.js';
+import { indexStart } from '../claim/ready-index.js';
 import { Bookmarks, maxDelayMs, QueueBookmark } from './bookmarks.js';
-import { ReadyNotices } from './ready-notices.js';
+import { ReadyNotices } from '../claim/ready-notices.js';
 
 const none = indexStart.map(() => Infinity);
 const only = (priority: number, atMs: number) => none.with(priority, atMs);
