@@ -339,8 +339,8 @@ export const taskControls: readonly Control[] = [
     name: 'an exchange that meets a pause answers without settling',
     layers: wrongApi(
       'core/claim/worker-calls.js',
-      'await applyReports(transaction, reports)',
-      "groups.some(({ queueName })=>transaction.cache.queueNamed(queueName)?.isPaused) && reports.running.length === 0 ? { settled: reports.items.map(({ id })=>({ outcome: { kind: 'completed', id, result: null }, promoted: {}, refusal: null })), running: [] } : await applyReports(transaction, reports)",
+      'await applyReports(transaction, reports, early)',
+      "groups.some(({ queueName })=>transaction.cache.queueNamed(queueName)?.isPaused) && reports.running.length === 0 ? { settled: reports.items.map(({ id })=>({ outcome: { kind: 'completed', id, result: null }, promoted: {}, refusal: null })), running: [] } : await applyReports(transaction, reports, early)",
     ),
     reason: /^(order|R1|R12|R13): /,
     trouble: 'pauses',

@@ -3,4 +3,6 @@ import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
 
 /** The service of a replica at which no caller waits. */
 export const enqueueServiceOver = (transactions) =>
-  new EnqueueService(transactions, null, { directClaims: () => new DirectClaims(new Map(), null) });
+  new EnqueueService(transactions, null, {
+    directClaims: () => new DirectClaims(new Map(), null, transactions),
+  });

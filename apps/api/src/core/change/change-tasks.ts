@@ -47,7 +47,7 @@ export const changeTasks = async (
   transaction: TaskTransaction,
   locked: LockedTasks,
   outcomes: readonly Outcome[],
-  { newHolds = [], advances }: ChangeOptions = {},
+  { early, newHolds = [], advances }: ChangeOptions = {},
 ): Promise<Promotions> => {
   if (outcomes.length === 0) return new Map();
   const changes = outcomes.map((outcome) => changeOf(locked, outcome));
@@ -75,7 +75,7 @@ export const changeTasks = async (
     [...endedKeys].filter((key) => advances?.has(key) !== true),
   );
   deleteThreads(transaction.sql, endedThreadsOf(threadPlans));
-  const promotions = await writeThreads(work);
+  const promotions = await writeThreads(work, early);
   noteLimits(work);
   recordStats(work);
   recordSteps(work);

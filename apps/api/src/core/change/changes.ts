@@ -4,6 +4,7 @@ import type { QueueRecord } from '../../store/queues/queues.js';
 import type { HoldRecord } from '../../store/threads/thread-holds.js';
 import type { LockedTask, LockedTasks, Outcome } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
+import type { EarlyChoice } from './early-choice.js';
 import type { PlannedMember, ThreadBatch, ThreadPlans } from './thread-plans.js';
 
 /** An outcome with its task and the task's queue. */
@@ -12,6 +13,8 @@ export type ChangeTo<Kind extends Outcome['kind']> = Extract<Change, { kind: Kin
 export type FinalChange = ChangeTo<'completed' | 'dead' | 'deleted'>;
 
 export interface ChangeOptions {
+  /** The early claim that may take the promoted tasks. */
+  readonly early?: EarlyChoice | undefined;
   /** Thread holds to store with the outcomes. A held thread stops instead of promoting its next task. */
   readonly newHolds?: readonly HoldRecord[];
   /**

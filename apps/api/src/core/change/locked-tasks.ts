@@ -13,6 +13,7 @@ import { lockQueueShared, type QueueRecord, readQueues, readQueuesNow } from '..
 import { type LiveTask, locateTasks, lockTasks, type TaskLocation } from '../../store/tasks/tasks.js';
 import { lockThreads, type ThreadMember, type ThreadRecord } from '../../store/threads/threads.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
+import type { EarlyChoice } from './early-choice.js';
 
 /** The error of a failed attempt, cleaned and truncated. */
 export interface Failure {
@@ -84,9 +85,9 @@ export interface LockedTasks {
 export const loadLockedTasks = async (
   transaction: TaskTransaction,
   ids: readonly string[],
-  { areLeased }: { readonly areLeased: boolean },
+  { areLeased, early }: { readonly areLeased: boolean; readonly early?: EarlyChoice | undefined },
 ): Promise<LockedTasks> => {
-  if (areLeased) return await lockLocated(transaction, await locateLeased(transaction, ids));
+  if (areLeased) return await lockLocated(transaction, await locateLeased(transaction, ids), early);
   const locations = await locateCached(transaction, ids);
   return await lockLocated(transaction, { locations, forwardTargets: null });
 };
@@ -118,9 +119,10 @@ export const locateLeased = async (
 export const lockLocated = async (
   transaction: TaskTransaction,
   { locations, forwardTargets }: LocatedTasks,
+  early?: EarlyChoice,
 ): Promise<LockedTasks> => {
-  const { sql, cache, earlyClaim } = transaction;
-  const lockOthers = earlyClaim === undefined ? lockEarliestOthers : lockWholeEarliestOthers;
+  const { sql, cache } = transaction;
+  const lockOthers = early === undefined ? lockEarliestOthers : lockWholeEarliestOthers;
   const queueIds = locations.map(({ queueId }) => queueId);
   const exclusions = exclusionsOf(locations);
   const [{ threads, tasks, earliestOthers, leases }, { queues, nowMs }] = await Promise.all([
@@ -128,7 +130,7 @@ export const lockLocated = async (
       ? lockRowsThenOthers(sql, locations, exclusions)
       : lockRows(sql, locations, exclusions, forwardTargets === null ? undefined : lockOthers),
     readQueuesNow(sql, queueIds),
-    earlyClaim?.read(),
+    early?.read(),
   ]);
   cache.noteQueues(queues.values());
   if (forwardTargets !== null) checkForwardTargets(queues.values(), forwardTargets);

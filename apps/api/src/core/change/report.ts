@@ -14,6 +14,7 @@ import {
   lockLocated,
 } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
+import type { EarlyChoice } from './early-choice.js';
 import { admissionOf, followUpsOf, lockFollowUpTargets } from './follow-up-targets.js';
 import { enqueueFollowUps } from './follow-ups.js';
 import { type Admission, type NamedMember, orderReports, type ReportedLease } from './report-order.js';
@@ -60,10 +61,11 @@ const bytesOfItem = (item: SettleItem): number => {
 export const applyReports = async (
   transaction: TaskTransaction,
   reports: Reports,
+  early?: EarlyChoice,
 ): Promise<ReportResults> => {
   if (hasFollowUps(reports)) return await applyWithFollowUps(transaction, reports);
-  const locked = await loadLockedTasks(transaction, idsOfReports(reports), { areLeased: true });
-  return await applyInOrder(transaction, locked, reports, {});
+  const locked = await loadLockedTasks(transaction, idsOfReports(reports), { areLeased: true, early });
+  return await applyInOrder(transaction, locked, reports, { early });
 };
 
 const applyWithFollowUps = async (transaction: TaskTransaction, reports: Reports): Promise<ReportResults> => {
@@ -80,6 +82,7 @@ const applyWithFollowUps = async (transaction: TaskTransaction, reports: Reports
 };
 
 interface Settling {
+  readonly early?: EarlyChoice | undefined;
   readonly admit?: Admission;
   /**
    * Enqueues the follow-ups of the accepted items. Call it only after each lease has passed to the task that its worker
@@ -92,10 +95,10 @@ const applyInOrder = async (
   transaction: TaskTransaction,
   locked: LockedTasks,
   { items, running }: Reports,
-  { admit, follow }: Settling,
+  { early, admit, follow }: Settling,
 ): Promise<ReportResults> => {
   if (running.length === 0 && admit === undefined && !hasReservation(locked))
-    return { settled: await settleLocked(transaction, locked, items), running: [] };
+    return { settled: await settleLocked(transaction, locked, items, { early }), running: [] };
   const ordered = await orderReports(transaction.sql, locked, [...items, ...running], admit);
   const named = new Set(ordered.leases.flatMap((lease) => lease.named));
   const stale = running.filter((item) => !named.has(item) && !ordered.refusals.has(item));
@@ -103,7 +106,7 @@ const applyInOrder = async (
   const accepted = items.filter((item) => !ordered.refusals.has(item));
   beginMembers(transaction, locked, ordered.leases, accepted);
   const advances = advancesOf(locked, ordered.leases);
-  const settled = await settleLocked(transaction, locked, accepted, { advances });
+  const settled = await settleLocked(transaction, locked, accepted, { early, advances });
   const confirmed = await passNamedLeases(transaction, locked, ordered.leases);
   const results = follow === undefined ? settled : await follow(accepted, settled);
   const confirmations = await confirmLeases(transaction, locked, confirmed);

@@ -13,12 +13,13 @@ import {
 import type { LockedTasks } from './locked-tasks.js';
 import { demotedMembers, lineAfter, memberOf, writePins } from './thread-plans.js';
 import { type Promotion, type Promotions, staysLive, type Work } from './changes.js';
+import type { EarlyChoice } from './early-choice.js';
 import { inheritPriorities } from './priorities.js';
 
 type PromotedMember = Pick<Promotion, 'threadKey' | 'member'>;
 
 /** Stores the thread plans: reschedules returning tasks, promotes and demotes members, and updates the thread rows. */
-export const writeThreads = async (work: Work): Promise<Promotions> => {
+export const writeThreads = async (work: Work, early?: EarlyChoice): Promise<Promotions> => {
   const { transaction, locked, threadPlans } = work;
   const returned = returnedTasks(work);
   const demoted = demotedMembers(threadPlans).filter(({ id }) => !returned.has(id));
@@ -32,7 +33,7 @@ export const writeThreads = async (work: Work): Promise<Promotions> => {
   ]);
   const lines: Lines = transaction.cache.bookmarks.isPurgeBehind ? linesAfter(work, promotions) : new Map();
   countPromotions(work, promotions);
-  const unclaimed = await claimPromoted(work, promotions);
+  const unclaimed = early === undefined ? promotions : await claimPromoted(work, promotions, early);
   writePromotions(work, unclaimed, lines);
   writeOtherThreads(work, unclaimed, lines);
   checkExpired(work, promotions);
@@ -127,17 +128,17 @@ const countPromotions = ({ transaction: { counters, ready } }: Work, promotions:
   }
 };
 
-/** Offers the promoted members to the transaction's early claim. Returns the promotions that the claim has left. */
+/** Offers the promoted members to the early claim. Returns the promotions that the claim has left. */
 const claimPromoted = async (
-  { transaction: { sql, earlyClaim }, locked: { queues, nowMs } }: Work,
+  { transaction: { sql }, locked: { queues, nowMs } }: Work,
   promotions: Promotions,
+  early: EarlyChoice,
 ): Promise<Promotions> => {
-  if (earlyClaim === undefined) return promotions;
   const tasks = [...promotions.values()].flatMap(({ member, eligibleAtMs }) =>
     isWhole(member) ? { ...member, eligibleAtMs, rank: rankOf(member.readyPriority, eligibleAtMs) } : [],
   );
   if (tasks.length < promotions.size) return promotions;
-  const claimedIds = await earlyClaim.choose({ tasks, queues: [...queues.values()], nowMs });
+  const claimedIds = await early.choose({ tasks, queues: [...queues.values()], nowMs });
   markClaimed(sql, [...claimedIds]);
   return new Map([...promotions].filter(([, { member }]) => !claimedIds.has(member.id)));
 };

@@ -2,6 +2,8 @@
  * An early claim takes the tasks that its own transaction is about to make ready: new tasks, or the next tasks of
  * threads. The transaction reads once, and then writes each task once, as claimed (ADR 43).
  *
+ * The owner of the transaction passes the claim to `insertPlaced` or `applyReports`, and then calls `lease`.
+ *
  * An early claim serves all callers of the transaction or none. If it serves none, the transaction writes its tasks as
  * ready, and calls `claimTasks`.
  */
@@ -10,7 +12,8 @@ import { times } from '../../shared/timers.js';
 import { findQueueWithReady } from '../../store/claim/ready-index.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { InsertedIds } from '../../store/tasks/task-inserts.js';
-import type { EarlyChoice, TaskTransaction, UnwrittenTasks } from '../transaction/task-transactions.js';
+import type { EarlyChoice, UnwrittenTasks } from '../change/early-choice.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { ClaimGroup } from './claim-request.js';
 import { chooseUnwritten, type Claim, type Decision, leaseChosen } from './claim.js';
 
@@ -19,6 +22,8 @@ const isPlain = ({ hasHadLimits, configuration }: QueueRecord): boolean =>
   !hasHadLimits && !configuration.inheritPriority && configuration.lookahead === 0;
 
 export class EarlyClaim implements EarlyChoice {
+  /** The result of `lease`. Undefined if the callers still need `claimTasks`. */
+  claims: Claim[] | undefined;
   /** The number of the packet that found no stored ready task. */
   private emptyInPacket: number | undefined;
   private decisions: ReadonlyMap<ClaimGroup, Decision> | undefined;
@@ -82,8 +87,8 @@ export class EarlyClaim implements EarlyChoice {
     return ids;
   }
 
-  /** Inserts the leases once the tasks are written. Returns undefined if the callers still need `claimTasks`. */
-  async lease(inserted?: InsertedIds): Promise<Claim[] | undefined> {
-    return this.decisions && (await leaseChosen(this.transaction, this.decisions, inserted));
+  /** Inserts the leases once the tasks are written. */
+  async lease(inserted?: InsertedIds): Promise<void> {
+    this.claims = this.decisions && (await leaseChosen(this.transaction, this.decisions, inserted));
   }
 }

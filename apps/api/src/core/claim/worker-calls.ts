@@ -227,10 +227,10 @@ const settleAndClaim = async (
   // Only small transactions are watched, which bounds the payloads that an early claim reads.
   const early =
     isWatched && calls.every(onlyCompletes) ? EarlyClaim.of(transaction, queues, groups) : undefined;
-  transaction.earlyClaim = early;
-  const results = hasReports ? await applyReports(transaction, reports) : { settled: [], running: [] };
+  const results = hasReports ? await applyReports(transaction, reports, early) : { settled: [], running: [] };
   const isShared = groups.length > 1 || calls.some(({ queueName }) => queueName !== groups[0]?.queueName);
-  const claims = (await early?.lease()) ?? (await claimTasks(transaction, groups, { isShared }));
+  await early?.lease();
+  const claims = early?.claims ?? (await claimTasks(transaction, groups, { isShared }));
   const missing = groups.filter((_group, index) => claims[index]?.queue === null);
   const refused = missing.flatMap((group) => group.calls.filter(({ kind }) => kind === 'exchange'));
   CallsRefused.throwIfAny(refused.map((call) => [call, queueNotFound(call.queueName)]));

@@ -2,12 +2,11 @@ import { errorKindOf } from '../../database/database-error.js';
 import { groupBy } from '../../shared/collections.js';
 import { maxSharedPayloadBytes } from '../../store/claim/ready-index.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
-import type { InsertedIds } from '../../store/tasks/task-inserts.js';
-import { type Arrival, eligibleOf, insertPlaced, type PlacedTask, type Placement } from '../change/insert.js';
+import type { TransactionPurpose } from '../../telemetry/transaction-kinds.js';
+import type { Arrival, PlacedTask } from '../change/insert.js';
 import { EarlyClaim } from '../claim/early-claim.js';
 import { QueueSeparated } from '../batching/batch-errors.js';
-import type { LimitWaits } from '../replica/limit-waits.js';
-import type { TaskTransaction } from '../transaction/task-transactions.js';
+import type { TaskTransaction, TaskTransactions } from '../transaction/task-transactions.js';
 import { type ClaimGroup, type ClaimRequest, mayReserve } from '../claim/claim-request.js';
 import { type Claim, claimTasks } from '../claim/claim.js';
 import type { LongPollQueue } from './long-poll-queue.js';
@@ -17,6 +16,11 @@ interface WaitingGroup extends ClaimGroup {
   readonly respond: (result: ClaimResult | Promise<ClaimResult>) => void;
 }
 
+/** The claims may have made an enqueue's transaction fail, so the enqueue must run again without them. */
+export class DirectClaimFailed extends Error {
+  override readonly name = 'DirectClaimFailed';
+}
+
 /**
  * Claims tasks for waiting callers inside an enqueue's transaction, which saves a commit. The callers get the
  * first ready tasks, whether or not those are new (R2, R20).
@@ -24,7 +28,6 @@ interface WaitingGroup extends ClaimGroup {
 export class DirectClaims {
   private readonly groups: WaitingGroup[] = [];
   private hasOtherQueues = false;
-  private found: readonly Claim[] | undefined;
   private early: EarlyClaim | undefined;
   /** The callers that were waiting when the early claim read their queues. */
   private earlyRequests: ReadonlySet<ClaimRequest> = new Set();
@@ -32,8 +35,31 @@ export class DirectClaims {
   constructor(
     private readonly longPolls: ReadonlyMap<string, LongPollQueue>,
     private readonly calls: WorkerCalls,
-    private readonly limitWaits: LimitWaits,
+    private readonly transactions: TaskTransactions,
   ) {}
+
+  /** Runs an enqueue's transaction, and responds to the callers that `enqueue` takes over with `takeCallers`. */
+  async run<Result>(
+    purpose: TransactionPurpose,
+    enqueue: (transaction: TaskTransaction) => Promise<Result>,
+  ): Promise<Result> {
+    try {
+      const { result, claims } = await this.transactions.run(purpose, async (transaction) => {
+        this.giveBack();
+        return { result: await enqueue(transaction), claims: await this.claim(transaction) };
+      });
+      for (const [index, group] of this.groups.splice(0).entries())
+        group.respond(this.calls.resultOf(group, claims[index]));
+      return result;
+    } catch (error) {
+      if (this.groups.length === 0) throw error;
+      if (error instanceof QueueSeparated) this.transactions.separated.add(error.queueName);
+      else if (errorKindOf(error) !== 'duplicate-key') throw error;
+      throw new DirectClaimFailed();
+    } finally {
+      this.giveBack();
+    }
+  }
 
   /** Prepares an early claim if callers wait in these queues. Call this in the packet that locks the threads. */
   async read(transaction: TaskTransaction, queues: readonly QueueRecord[]): Promise<void> {
@@ -48,37 +74,16 @@ export class DirectClaims {
     await this.early.read();
   }
 
-  /** Inserts the new tasks, as claimed if the early claim takes them. The transaction has locked `queues`. */
-  async insert(
-    transaction: TaskTransaction,
-    placement: Placement<Arrival & { readonly payload: string }>,
-    { queues, needsIds }: { readonly queues: readonly QueueRecord[]; readonly needsIds: boolean },
-  ): Promise<InsertedIds> {
-    this.takeCallersFor(placement.tasks);
-    const requests = this.groups.flatMap((group) => group.requests);
-    // A caller that came after the read may know of a more urgent task that the read has missed (R20).
-    const isEarly = requests.length > 0 && requests.every((request) => this.earlyRequests.has(request));
-    const early = isEarly ? this.early : undefined;
-    const claimedIds = await early?.choose({
-      tasks: eligibleOf(placement),
-      queues,
-      nowMs: placement.schedule.nowMs,
-    });
-    const ids = await insertPlaced(transaction, placement, { needsIds, claimedIds });
-    this.found = await early?.lease(ids);
-    return ids;
-  }
-
-  /** Finds long-polling callers that could run these new tasks, and takes them over. */
-  private takeCallersFor(tasks: readonly PlacedTask<Arrival>[]): void {
-    if (this.longPolls.size === 0) return;
+  /** Takes over the waiting callers that could run these new tasks. Returns the early claim, if it may serve them. */
+  takeCallers(tasks: readonly PlacedTask<Arrival>[]): EarlyClaim | undefined {
+    if (this.longPolls.size === 0) return undefined;
     this.hasOtherQueues = new Set(tasks.map(({ row }) => row.queueId)).size > 1;
     const due = tasks.filter(
       ({ arrival: { queue }, row }) =>
         (row.eligibleAtMs ?? Infinity) <= row.enqueuedAtMs &&
         row.payloadBytes <= maxSharedPayloadBytes &&
         !queue.isPaused &&
-        !(queue.hasHadLimits && this.limitWaits.mayBeFrozen(queue.id)),
+        !(queue.hasHadLimits && this.transactions.limitWaits.mayBeFrozen(queue.id)),
     );
     const byQueue = groupBy(due, ({ row }) => row.queueId);
     for (const longPoll of byQueue.size === 0 ? [] : this.longPolls.values()) {
@@ -95,34 +100,23 @@ export class DirectClaims {
         (requests) => new Promise((respond) => this.groups.push({ queueName, requests, respond })),
       );
     }
+    const requests = this.groups.flatMap((group) => group.requests);
+    // A caller that came after the read may know of a more urgent task that the read has missed (R20).
+    const isEarly = requests.length > 0 && requests.every((request) => this.earlyRequests.has(request));
+    return isEarly ? this.early : undefined;
   }
 
   /** Claims tasks for the callers, unless the early claim has. This must be the transaction's last step. */
-  async claim(transaction: TaskTransaction): Promise<void> {
-    if (this.groups.length > 0)
-      this.found ??= await claimTasks(transaction, this.groups, {
-        isShared: this.hasOtherQueues || this.groups.length > 1,
-        // The enqueue must not wait for the lock on a queue's limits. If that lock is busy, the claim skips the queue,
-        // and the commit wakes its waiting callers instead.
-        mayWait: false,
-      });
-  }
-
-  /** Whether the claims may have caused this error. If so, the enqueue must be retried without them. */
-  mayHaveCaused(error: unknown): boolean {
-    return (
-      this.groups.length > 0 && (error instanceof QueueSeparated || errorKindOf(error) === 'duplicate-key')
-    );
-  }
-
-  /** Gives the callers their tasks after the commit. */
-  deliver(): void {
-    for (const [index, group] of this.groups.splice(0).entries())
-      group.respond(this.calls.resultOf(group, this.found?.[index]));
+  private async claim(transaction: TaskTransaction): Promise<Claim[]> {
+    if (this.groups.length === 0) return [];
+    const isShared = this.hasOtherQueues || this.groups.length > 1;
+    // The enqueue must not wait for the lock on a queue's limits. If that lock is busy, the claim skips the queue, and
+    // the commit wakes its waiting callers instead.
+    return this.early?.claims ?? (await claimTasks(transaction, this.groups, { isShared, mayWait: false }));
   }
 
   /** After the enqueue has rolled back, serves its waiting callers with an ordinary dequeue instead. */
-  giveBack(): void {
+  private giveBack(): void {
     for (const { queueName, requests, respond } of this.groups.splice(0))
       respond(this.calls.dequeue(queueName, requests));
   }

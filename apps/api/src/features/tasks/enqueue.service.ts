@@ -1,11 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import type { EnqueuedTask, NewTask } from '@spool/contracts';
 import { LongPollQueues } from '../../core/long-poll/long-poll-queues.js';
-import { QueueSeparated } from '../../core/batching/batch-errors.js';
+import { DirectClaimFailed } from '../../core/long-poll/direct-claims.js';
 import { taskBatches } from '../../core/batching/call-batcher.js';
 import { type Sharing, type LockWatch, QueueBatcher } from '../../core/batching/queue-batcher.js';
 import { QueueStatsRecorder } from '../../core/statistics/stats-recorder.js';
-import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { type Idempotency, keyReused } from '../../http/idempotency.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { isReplacing } from '../../core/change/deduplication.js';
@@ -99,10 +99,7 @@ export class EnqueueService {
     try {
       return await this.runOnce(calls, watch, { direct, assumesNewKeys: true });
     } catch (error) {
-      if (!(error instanceof KeyRepeated) && !direct.mayHaveCaused(error)) throw error;
-      if (error instanceof QueueSeparated) this.transactions.separated.add(error.queueName);
-    } finally {
-      direct.giveBack();
+      if (!(error instanceof KeyRepeated || error instanceof DirectClaimFailed)) throw error;
     }
     return await this.runOnce(calls, watch);
   }
@@ -114,21 +111,11 @@ export class EnqueueService {
   ): Promise<EnqueueOutcome[]> {
     const { direct } = options;
     const purpose = { kind: 'enqueue', callers: calls.length, isTriedApart: true, ...watch } as const;
-    const run = async <Result>(
-      enqueue: (transaction: TaskTransaction) => Promise<Result>,
-    ): Promise<Result> => {
-      const committed = await this.transactions.run(purpose, async (transaction) => {
-        direct?.giveBack();
-        const result = await enqueue(transaction);
-        await direct?.claim(transaction);
-        return result;
-      });
-      direct?.deliver();
-      return committed;
-    };
+    const runner: Pick<TaskTransactions, 'run'> = direct ?? this.transactions;
     if (calls.some(({ idempotency }) => idempotency !== null))
-      return await run((transaction) => enqueueOnce(transaction, calls, options));
-    const responses = await responsesOf(await run((transaction) => enqueueIn(transaction, calls, direct)));
+      return await runner.run(purpose, (transaction) => enqueueOnce(transaction, calls, options));
+    const enqueued = await runner.run(purpose, (transaction) => enqueueIn(transaction, calls, direct));
+    const responses = await responsesOf(enqueued);
     return calls.map((call) => responses.get(call) ?? []);
   }
 }

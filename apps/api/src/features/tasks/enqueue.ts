@@ -99,9 +99,13 @@ export const enqueueIn = async (
     queue: requireUnchanged(part.queue, queues),
   }));
   CallsRefused.throwIfAny(refusals);
-  const options = { queues: [...queues.values()], needsIds: !isPlain };
-  const ids = await (direct?.insert(transaction, placement, options) ??
-    insertPlaced(transaction, placement, options));
+  const early = direct?.takeCallers(placement.tasks);
+  const ids = await insertPlaced(transaction, placement, {
+    needsIds: !isPlain,
+    early,
+    queues: [...queues.values()],
+  });
+  await early?.lease(ids);
   const inserted = { parts, placed: placement.tasks, ids };
   return {
     repeated: isPlain ? noRepeated : await recordIds(transaction.sql, await byQueue(inserted)),

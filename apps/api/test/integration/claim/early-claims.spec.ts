@@ -61,6 +61,15 @@ const before = (prototype, method, happen) => {
   });
 };
 
+/** Lets something happen between the two packets of the next enqueue. */
+const afterRead = (happen) => {
+  const { read } = DirectClaims.prototype;
+  jest.spyOn(DirectClaims.prototype, 'read').mockImplementationOnce(async function (...given) {
+    await read.apply(this, given);
+    await happen();
+  });
+};
+
 const expectLeased = async (tasks) => {
   const leases = await readRows(spool, 'SELECT task_id, token FROM leases WHERE task_id IN (?)', [
     idsOf(tasks),
@@ -166,7 +175,7 @@ describe('An enqueue for a waiting worker', () => {
     const queue = await makeQueue();
     const waiting = [await wait(queue, { max: 1 })];
     const urgent = [];
-    before(DirectClaims.prototype, 'insert', async () => {
+    afterRead(async () => {
       urgent.push(...(await elsewhere.enqueueBatch(queue, [{ priority: 0 }, { priority: 0 }])));
       waiting.push(await wait(queue, { max: 1 }, 2, named));
     });
@@ -177,7 +186,7 @@ describe('An enqueue for a waiting worker', () => {
   it('leaves the task ready if the worker leaves between its packets', async () => {
     const queue = await makeQueue();
     const waiting = await wait(queue, {}, 1, named);
-    before(DirectClaims.prototype, 'insert', async () => {
+    afterRead(async () => {
       await faulty().call('POST', `/v1/queues/${queue}/cancel-dequeues`, { dequeueIds: [dequeueId] });
       expect(await waiting.tasks).toEqual([]);
     });
