@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
-import { holdOpen } from '@spool/test-bed/support/database-faults.js';
+import { countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { lapseAtOnce, until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { freshName, startSpool, type TestSpool } from '@spool/test-bed/support/spool.js';
@@ -187,9 +187,11 @@ describe('One sweep', () => {
         [queue],
       ),
     );
-    const start = performance.now();
+    const inserts = countStatements(spool.database, /INSERT INTO failed_attempts/);
     expect(await job.run()).toBe(held.length);
-    expect(performance.now() - start).toBeLessThan(30_000);
+    // A sweep is fast because 500 leases share a transaction. One that meets a lock is split.
+    expect(inserts()).toBeGreaterThan(0);
+    expect(inserts()).toBeLessThan(held.length / 50);
     const [row] = await spool.database.read((sql) =>
       sql.rows<{ attempts: string | number }>(
         'SELECT COUNT(*) AS attempts FROM failed_attempts WHERE lapsed = 1',
