@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { connect, createServer, type Server, type Socket } from 'node:net';
+import { connect, createServer, type Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 
 /** Resets a connection. A socket that has started to end cannot be reset and would stay open, so it is destroyed. */
@@ -9,51 +9,200 @@ const resetSocket = (socket: Socket): void => {
   else socket.resetAndDestroy();
 };
 
-/** Listens on a free port. Returns the server, and the database URL with its address replaced. */
-const listenFor = async (databaseUrl: string): Promise<{ server: Server; url: string }> => {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const address = server.address();
-  if (address === null || typeof address === 'string') throw new Error('The proxy has no port.');
-  const url = new URL(databaseUrl);
-  url.hostname = '127.0.0.1';
-  url.port = String(address.port);
-  return { server, url: url.href };
+/** Limits on the bytes in either direction. */
+export interface Throughput {
+  /** The delay of each piece. */
+  readonly delayMs: number;
+  /** The maximal size of a piece; the next piece follows `delayMs` after it. */
+  readonly pieceBytes: number;
+}
+
+const unlimited: Throughput = { delayMs: 0, pieceBytes: Number.POSITIVE_INFINITY };
+
+export interface Connection {
+  readonly client: Socket;
+  readonly server: Socket;
+}
+
+/** Gets the bytes on their way, and decides which bytes `pass`. */
+type Hook = (bytes: Buffer, pass: (bytes: Buffer) => void) => void;
+
+/** Makes the hooks of a new connection. */
+export type HooksOf = (connection: Connection) => { toServer?: Hook; toClient?: Hook };
+
+const passAll: Hook = (bytes, pass) => pass(bytes);
+
+/** Relays the data of one socket to another, piece by piece, in order. */
+const relay = (from: Socket, to: Socket, throughput: () => Throughput, hook = passAll): void => {
+  let sent = Promise.resolve();
+  const send = async (chunk: Buffer): Promise<void> => {
+    for (let rest = chunk; rest.length > 0;) {
+      const { delayMs, pieceBytes } = throughput();
+      if (delayMs > 0) await pause(delayMs);
+      const piece = rest.subarray(0, pieceBytes);
+      rest = rest.subarray(piece.length);
+      if (!to.destroyed) to.write(piece);
+    }
+  };
+  const pass = (chunk: Buffer): void => void (sent = sent.then(() => send(chunk)));
+  from.on('data', (chunk: Buffer) => hook(chunk, pass));
 };
 
-const connectTo = (target: URL): Socket =>
-  connect({ host: target.hostname, port: Number(target.port || 3306) });
+/**
+ * A proxy between the service and its database that can be slow, silent or broken. While it is frozen it relays
+ * nothing and refuses nothing, as when the server is stopped or the network drops packets.
+ */
+export class NetworkProxy {
+  /** The number of connections that it has accepted. */
+  connections = 0;
+  readonly open = new Set<Connection>();
+  private readonly listener = createServer({ noDelay: true }, (client) => this.accept(client));
+  private throughput = unlimited;
+  private isFrozen = false;
+  private readonly address: URL;
+
+  private constructor(
+    private target: URL,
+    public hooksOf: HooksOf,
+  ) {
+    this.address = Object.assign(new URL(target), { hostname: '127.0.0.1' });
+  }
+
+  /** Starts a proxy in front of a database. Close it after the service that uses it has ended. */
+  static async start(databaseUrl: string, hooksOf: HooksOf = () => ({}), port = 0): Promise<NetworkProxy> {
+    const proxy = new NetworkProxy(new URL(databaseUrl), hooksOf);
+    await proxy.listen(port);
+    return proxy;
+  }
+
+  /** The address of the database through the proxy. */
+  get url(): string {
+    return this.address.href;
+  }
+
+  /** Accepts connections, also after {@link close}. */
+  async listen(port = Number(this.address.port)): Promise<void> {
+    await once(this.listener.listen(port, '127.0.0.1'), 'listening');
+    const address = this.listener.address();
+    if (address === null || typeof address === 'string') throw new Error('The proxy has no port.');
+    this.address.port = String(address.port);
+  }
+
+  /** Leads new connections to another server. The open ones stay where they are. */
+  moveTo(databaseUrl: string): void {
+    this.target = new URL(databaseUrl);
+  }
+
+  /** Stops relaying, on new connections as well, which are still accepted. */
+  freeze(): void {
+    this.isFrozen = true;
+    this.freezeOpen();
+  }
+
+  /** Stops relaying on the open connections only. */
+  freezeOpen(): void {
+    for (const connection of this.open) this.pauseSockets(connection);
+  }
+
+  /** Relays again, starting with the data that was held back. */
+  thaw(): void {
+    this.isFrozen = false;
+    for (const { client, server } of this.open) for (const socket of [client, server]) socket.resume();
+  }
+
+  /** Limits the throughput until {@link heal}. */
+  slowDown(throughput: Throughput): void {
+    this.throughput = throughput;
+  }
+
+  /** Resets every connection. */
+  reset(): void {
+    for (const { client, server } of this.open) {
+      resetSocket(client);
+      resetSocket(server);
+    }
+  }
+
+  /** Closes the sending side towards the database on every connection; its responses still arrive. */
+  halfClose(): void {
+    for (const { server } of this.open) server.end();
+  }
+
+  /** Removes all limits. */
+  heal(): void {
+    this.throughput = unlimited;
+    this.thaw();
+  }
+
+  /** Refuses new connections. The open ones stay. */
+  stopListening(): void {
+    this.listener.close();
+  }
+
+  /** Ends every connection and stops. */
+  close(): void {
+    this.stopListening();
+    this.reset();
+  }
+
+  private accept(client: Socket): void {
+    const server = connect({
+      host: this.target.hostname,
+      port: Number(this.target.port || 3306),
+      noDelay: true,
+    });
+    const connection = { client, server };
+    this.connections += 1;
+    this.open.add(connection);
+    const { toServer, toClient } = this.hooksOf(connection);
+    relay(client, server, () => this.throughput, toServer);
+    relay(server, client, () => this.throughput, toClient);
+    for (const [socket, other] of [[client, server] as const, [server, client] as const]) {
+      socket.on('error', () => undefined);
+      socket.once('close', () => {
+        this.open.delete(connection);
+        other.destroy();
+      });
+    }
+    if (this.isFrozen) this.pauseSockets(connection);
+  }
+
+  private pauseSockets({ client, server }: Connection): void {
+    client.pause();
+    server.pause();
+  }
+}
 
 const headerBytes = 4;
 const queryCommand = 0x03;
 /** The prefix of the text on servers with query attributes: no attribute, one set. */
 const noAttributes = Buffer.from([0, 1]);
 
-const textOf = (command: Buffer): string => {
-  const rest = command.subarray(1);
+const textOf = (packet: Buffer): string => {
+  const rest = packet.subarray(headerBytes + 1);
   const hasAttributes = rest.subarray(0, noAttributes.length).equals(noAttributes);
   return rest.subarray(hasAttributes ? noAttributes.length : 0).toString('utf8');
 };
 
-/** Extracts the statements (COM_QUERY packets) from the bytes that a client sends to a MySQL server. */
-class StatementReader {
-  private rest: Buffer = Buffer.alloc(0);
-
-  /** Adds the next bytes and returns the statements that they complete. */
-  read(chunk: Buffer): string[] {
-    this.rest = Buffer.concat([this.rest, chunk]);
-    const statements: string[] = [];
-    for (;;) {
-      if (this.rest.length < headerBytes) return statements;
-      const end = headerBytes + this.rest.readUIntLE(0, 3);
-      if (this.rest.length < end) return statements;
-      const isFirstOfCommand = this.rest.readUInt8(3) === 0;
-      if (isFirstOfCommand && this.rest[headerBytes] === queryCommand)
-        statements.push(textOf(this.rest.subarray(headerBytes, end)));
-      this.rest = this.rest.subarray(end);
+/** Returns a function that takes the next bytes of a client, and returns the packets that they complete. */
+export const makePacketReader = (): ((chunk: Buffer) => Buffer[]) => {
+  let rest = Buffer.alloc(0);
+  return (chunk) => {
+    rest = Buffer.concat([rest, chunk]);
+    const packets: Buffer[] = [];
+    while (rest.length >= headerBytes) {
+      const end = headerBytes + rest.readUIntLE(0, 3);
+      if (rest.length < end) break;
+      packets.push(rest.subarray(0, end));
+      rest = rest.subarray(end);
     }
-  }
-}
+    return packets;
+  };
+};
+
+/** Whether a packet is a statement (COM_QUERY). Only a command has the sequence number 0. */
+export const isStatement = (packet: Buffer): boolean =>
+  packet[3] === 0 && packet[headerBytes] === queryCommand;
 
 /** The point at which a transaction loses its connection. */
 export interface Cut {
@@ -78,9 +227,7 @@ interface Arming extends Cut {
   connection: CountedConnection | null;
 }
 
-interface CountedConnection {
-  readonly fromClient: Socket;
-  readonly toServer: Socket;
+interface CountedConnection extends Connection {
   /** The number of statements in the open transaction; 0 outside a transaction. */
   statements: number;
   isReadOnly: boolean;
@@ -99,28 +246,28 @@ const checksServer = / AS read_only, /;
 const isBrief = /^SET SESSION lock_wait_timeout = 1, wait_timeout/;
 const commits = /(^|;\s*)COMMIT\s*$/i;
 
-/** A proxy between the service and its database that cuts a connection before or after a chosen statement. */
+const disconnect = ({ client, server }: Connection): void => {
+  resetSocket(client);
+  server.destroy();
+};
+
+/** The hooks of a {@link NetworkProxy} that cut a connection before or after a chosen statement. */
 export class StatementProxy {
-  private readonly connections = new Set<CountedConnection>();
   private armed: Arming | null = null;
   private isRefusing = false;
   private delayMs = 0;
-  private readonly port: number;
 
-  private constructor(
-    private readonly server: Server,
-    private readonly target: URL,
-    /** The address of the database through the proxy. */
-    readonly url: string,
-  ) {
-    this.port = Number(new URL(url).port);
-    server.on('connection', (socket) => this.accept(socket));
+  private constructor(private readonly network: NetworkProxy) {
+    network.hooksOf = (connection) =>
+      this.hooksOf({ ...connection, statements: 0, isReadOnly: false, isBrief: false, dropsResponse: false });
   }
 
-  /** Starts a proxy in front of a database. Close it after the service that uses it has ended. */
   static async start(databaseUrl: string): Promise<StatementProxy> {
-    const { server, url } = await listenFor(databaseUrl);
-    return new StatementProxy(server, new URL(databaseUrl), url);
+    return new StatementProxy(await NetworkProxy.start(databaseUrl));
+  }
+
+  get url(): string {
+    return this.network.url;
   }
 
   /** Arms a cut for the next transaction, in place of an earlier cut that has not happened. */
@@ -141,23 +288,22 @@ export class StatementProxy {
     this.endDelay();
     if (!this.isRefusing) return;
     this.isRefusing = false;
-    this.server.listen(this.port, '127.0.0.1');
-    await once(this.server, 'listening');
+    await this.network.listen();
   }
 
   /** Disconnects, because data that is still delayed must not be overtaken. */
   private endDelay(): void {
     if (this.delayMs === 0) return;
     this.delayMs = 0;
-    for (const connection of this.connections) this.disconnect(connection);
+    for (const connection of this.network.open) disconnect(connection);
   }
 
   /** Ends every connection and refuses new ones until {@link heal}. */
   refuse(): void {
     if (this.isRefusing) return;
     this.isRefusing = true;
-    this.server.close();
-    for (const connection of this.connections) this.disconnect(connection);
+    for (const connection of this.network.open) disconnect(connection);
+    this.network.close();
   }
 
   /** Ends every connection and stops. */
@@ -165,43 +311,23 @@ export class StatementProxy {
     this.refuse();
   }
 
-  private accept(fromClient: Socket): void {
-    const toServer = connectTo(this.target);
-    const connection: CountedConnection = {
-      fromClient,
-      toServer,
-      statements: 0,
-      isReadOnly: false,
-      isBrief: false,
-      dropsResponse: false,
-    };
-    this.connections.add(connection);
-    for (const socket of [fromClient, toServer]) {
-      socket.setNoDelay(true);
-      socket.on('error', () => undefined);
-      socket.once('close', () => this.disconnect(connection));
-    }
-    this.relay(connection);
-  }
-
-  private relay(connection: CountedConnection): void {
-    const { fromClient, toServer } = connection;
-    const reader = new StatementReader();
-    fromClient.on('data', (chunk: Buffer) => {
-      const statements = reader.read(chunk);
-      for (const statement of statements) this.count(connection, statement);
-      if (fromClient.destroyed) return;
-      if (this.delayMs === 0) toServer.write(chunk);
-      else setTimeout(() => toServer.write(chunk), this.delayMs).unref();
+  private hooksOf(connection: CountedConnection): ReturnType<HooksOf> {
+    const { client, server } = connection;
+    const read = makePacketReader();
+    server.once('close', () => {
+      if (connection.dropsResponse && !client.destroyed) this.cut(connection);
+      else disconnect(connection);
     });
-    toServer.on('data', (chunk: Buffer) => {
-      if (!connection.dropsResponse) fromClient.write(chunk);
+    return {
+      toServer: (chunk, pass) => {
+        for (const packet of read(chunk)) if (isStatement(packet)) this.count(connection, textOf(packet));
+        if (client.destroyed) return;
+        if (this.delayMs === 0) pass(chunk);
+        else setTimeout(() => pass(chunk), this.delayMs).unref();
+      },
       // The server may still run the rest of the packet. It closes its side after that.
-      else toServer.end();
-    });
-    toServer.prependOnceListener('close', () => {
-      if (connection.dropsResponse && this.connections.has(connection)) this.cut(connection);
-    });
+      toClient: (chunk, pass) => (connection.dropsResponse ? void server.end() : pass(chunk)),
+    };
   }
 
   private count(connection: CountedConnection, statement: string): void {
@@ -234,144 +360,6 @@ export class StatementProxy {
 
   private cut(connection: CountedConnection): void {
     if (this.armed?.keepsRefusing === true) this.refuse();
-    else this.disconnect(connection);
-  }
-
-  private disconnect(connection: CountedConnection): void {
-    if (!this.connections.delete(connection)) return;
-    resetSocket(connection.fromClient);
-    connection.toServer.destroy();
-  }
-}
-
-/** Limits on the bytes in either direction. */
-export interface Throughput {
-  /** The delay of each piece. */
-  readonly delayMs: number;
-  /** The maximal size of a piece; the next piece follows `delayMs` after it. */
-  readonly pieceBytes: number;
-}
-
-const unlimited: Throughput = { delayMs: 0, pieceBytes: Number.POSITIVE_INFINITY };
-
-interface SocketPair {
-  readonly near: Socket;
-  readonly far: Socket;
-}
-
-/** Relays the data of one socket to another, piece by piece, in order. */
-const relay = (from: Socket, to: Socket, throughput: () => Throughput): void => {
-  let sent = Promise.resolve();
-  const send = async (chunk: Buffer): Promise<void> => {
-    for (let rest = chunk; rest.length > 0;) {
-      const { delayMs, pieceBytes } = throughput();
-      if (delayMs > 0) await pause(delayMs);
-      const piece = rest.subarray(0, pieceBytes);
-      rest = rest.subarray(piece.length);
-      if (!to.destroyed) to.write(piece);
-    }
-  };
-  from.on('data', (chunk: Buffer) => {
-    sent = sent.then(() => send(chunk));
-  });
-};
-
-/**
- * A proxy between the service and its database that can be slow, silent or broken. While it is frozen it relays
- * nothing and refuses nothing, as when the server is stopped or the network drops packets.
- */
-export class NetworkProxy {
-  private readonly connections = new Set<SocketPair>();
-  private throughput = unlimited;
-  private isFrozen = false;
-
-  private constructor(
-    private readonly server: Server,
-    private target: URL,
-    /** The address of the database through the proxy. */
-    readonly url: string,
-  ) {
-    server.on('connection', (socket) => this.accept(socket));
-  }
-
-  /** Starts a proxy in front of a database. Close it after the service that uses it has ended. */
-  static async start(databaseUrl: string): Promise<NetworkProxy> {
-    const { server, url } = await listenFor(databaseUrl);
-    return new NetworkProxy(server, new URL(databaseUrl), url);
-  }
-
-  /** Leads new connections to another server. The open ones stay where they are. */
-  moveTo(databaseUrl: string): void {
-    this.target = new URL(databaseUrl);
-  }
-
-  /** Stops relaying, on new connections as well, which are still accepted. */
-  freeze(): void {
-    this.isFrozen = true;
-    for (const connection of this.connections) this.pauseSockets(connection);
-  }
-
-  /** Stops relaying on the open connections only. */
-  freezeOpen(): void {
-    for (const connection of this.connections) this.pauseSockets(connection);
-  }
-
-  /** Relays again, starting with the data that was held back. */
-  thaw(): void {
-    this.isFrozen = false;
-    for (const { near, far } of this.connections) for (const socket of [near, far]) socket.resume();
-  }
-
-  /** Limits the throughput until {@link heal}. */
-  slowDown(throughput: Throughput): void {
-    this.throughput = throughput;
-  }
-
-  /** Resets every connection. */
-  reset(): void {
-    for (const { near, far } of this.connections) {
-      resetSocket(near);
-      resetSocket(far);
-    }
-  }
-
-  /** Closes the sending side towards the database on every connection; its responses still arrive. */
-  halfClose(): void {
-    for (const { far } of this.connections) far.end();
-  }
-
-  /** Removes all limits. */
-  heal(): void {
-    this.throughput = unlimited;
-    this.thaw();
-  }
-
-  /** Ends every connection and stops. */
-  close(): void {
-    this.server.close();
-    this.reset();
-  }
-
-  private accept(near: Socket): void {
-    const far = connectTo(this.target);
-    const connection: SocketPair = { near, far };
-    this.connections.add(connection);
-    const throughput = (): Throughput => this.throughput;
-    relay(near, far, throughput);
-    relay(far, near, throughput);
-    for (const [socket, other] of [[near, far] as const, [far, near] as const]) {
-      socket.setNoDelay(true);
-      socket.on('error', () => undefined);
-      socket.once('close', () => {
-        this.connections.delete(connection);
-        other.destroy();
-      });
-    }
-    if (this.isFrozen) this.pauseSockets(connection);
-  }
-
-  private pauseSockets({ near, far }: SocketPair): void {
-    near.pause();
-    far.pause();
+    else disconnect(connection);
   }
 }

@@ -1,5 +1,3 @@
-import { once } from 'node:events';
-import { connect, createServer, type Server, type Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import { createConnection } from 'mysql2/promise';
 import { Notifier } from '@spool/api/core/transaction/notifier.js';
@@ -8,6 +6,7 @@ import { type TaskTransaction, TaskTransactions } from '@spool/api/core/transact
 import type { Database } from '@spool/api/database/database.js';
 import { times } from '@spool/api/shared/timers.js';
 import type { TransactionPurpose } from '@spool/api/telemetry/transaction-kinds.js';
+import { NetworkProxy } from '@spool/test-bed/database-proxies.js';
 import { makeSignal, until } from './eventually.js';
 import type { TestSpool } from './spool.js';
 
@@ -124,67 +123,27 @@ export const holdOpen = async (
   };
 };
 
-/** A proxy to the test server that resets some connections as soon as the client has sent its first statements. */
-export class ResettingProxy {
-  hasReset = false;
-  private accepted = 0;
-  private readonly sockets = new Set<Socket>();
-
-  private constructor(
-    private readonly server: Server,
-    private readonly target: URL,
-    private readonly isReset: (connection: number) => boolean,
-  ) {
-    server.on('connection', (socket) => this.relay(socket));
-  }
-
-  /** `isReset` decides by the number of a connection, from 1. */
-  static async start(
-    databaseUrl: string,
-    isReset: (connection: number) => boolean,
-    port = 0,
-  ): Promise<ResettingProxy> {
-    const server = createServer().listen(port, '127.0.0.1');
-    await once(server, 'listening');
-    return new ResettingProxy(server, new URL(databaseUrl), isReset);
-  }
-
-  get url(): string {
-    const address = this.server.address();
-    const url = new URL(this.target);
-    url.port = String(typeof address === 'object' ? address?.port : '');
-    return url.href;
-  }
-
-  get connections(): number {
-    return this.accepted;
-  }
-
-  close(): void {
-    this.server.close();
-    for (const socket of this.sockets) socket.destroy();
-  }
-
-  private relay(client: Socket): void {
-    this.accepted += 1;
-    const isReset = this.isReset(this.accepted);
-    const toServer = connect({ host: this.target.hostname, port: Number(this.target.port) });
+/** A proxy that resets some connections at their first statement. `isReset` gets the number of a connection, from 1. */
+export const startResettingProxy = async (
+  databaseUrl: string,
+  isReset: (connection: number) => boolean,
+  port = 0,
+) => {
+  const proxy = Object.assign(await NetworkProxy.start(databaseUrl, undefined, port), { hasReset: false });
+  proxy.hooksOf = ({ client }) => {
+    if (!isReset(proxy.connections)) return {};
     let packets = 0;
-    client.on('data', (bytes: Buffer) => {
-      packets += 1;
-      // The first packet signs in.
-      if (!isReset || packets === 1) return void toServer.write(bytes);
-      this.hasReset = true;
-      client.resetAndDestroy();
-    });
-    toServer.on('data', (bytes: Buffer) => void client.write(bytes));
-    for (const [socket, other] of [[client, toServer] as const, [toServer, client] as const]) {
-      this.sockets.add(socket);
-      socket.on('error', () => undefined);
-      socket.once('close', () => other.destroy());
-    }
-  }
-}
+    return {
+      toServer: (bytes, pass) => {
+        // The first packet signs in.
+        if ((packets += 1) === 1) return pass(bytes);
+        proxy.hasReset = true;
+        client.resetAndDestroy();
+      },
+    };
+  };
+  return proxy;
+};
 
 /** Transactions that stop before their commit, with their locks, until they are thawed. */
 export class FrozenTransactions extends TaskTransactions {

@@ -7,7 +7,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
 import { findFreePort, shortLivedNodeOptions } from '@spool/test-bed/replica.js';
-import { ResettingProxy } from '@spool/test-bed/support/database-faults.js';
+import { startResettingProxy } from '@spool/test-bed/support/database-faults.js';
 import { setUpFolder, until } from '@spool/test-bed/support/eventually.js';
 import { adminPassword, createTestDatabase, forAllTests, freshName } from '@spool/test-bed/support/spool.js';
 import { generateApiKey, writeApiKey } from '../../src/shared/credentials.js';
@@ -67,7 +67,7 @@ describe('A start', () => {
       SPOOL_LOG_LEVEL: 'warn',
     });
     await until('the first wait', () => waitLines(service.output()).length > 0);
-    const proxy = await ResettingProxy.start(database().url, (connection) => connection <= 2, port);
+    const proxy = await startResettingProxy(database().url, (connection) => connection <= 2, port);
     await until('the service', () => service.output().includes('Spool is ready at'));
     expect(waitLines(service.output())).toEqual([
       expect.stringContaining(`connect ECONNREFUSED 127.0.0.1:${port}`),

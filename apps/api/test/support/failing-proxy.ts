@@ -1,5 +1,4 @@
-import { once } from 'node:events';
-import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { isStatement, NetworkProxy } from '@spool/test-bed/database-proxies.js';
 import { errorOf, packetOf } from '@spool/test-bed/support/sign-in-stand-in.js';
 
 export interface ProxyError {
@@ -9,72 +8,45 @@ export interface ProxyError {
   readonly at: 'greeting' | 'statement' | { readonly commitOf: string };
 }
 
-const queryCommand = 3;
-
 /** A proxy that answers with an error of its own, as it does while it has no server. */
-export class FailingProxy {
-  error: ProxyError | null = null;
-  errorsSent = 0;
-  connections = 0;
-  private readonly sockets = new Set<Socket>();
-  private readonly server = createServer({ noDelay: true }, (client) => this.relay(client));
-
-  private constructor(private readonly target: URL) {}
-
-  static async start(databaseUrl: string): Promise<FailingProxy> {
-    const proxy = new FailingProxy(new URL(databaseUrl));
-    await once(proxy.server.listen(0, '127.0.0.1'), 'listening');
-    return proxy;
-  }
-
-  get url(): string {
-    const url = new URL(this.target);
-    url.port = String((this.server.address() as AddressInfo).port);
-    return url.href;
-  }
-
-  /** New connections go to this server. */
-  moveTo(serverUrl: string): void {
-    this.target.port = new URL(serverUrl).port;
-  }
-
-  /** Ends the open connections. */
-  cut(): void {
-    for (const socket of this.sockets) socket.destroy();
-  }
-
-  close(): void {
-    this.server.close();
-    this.cut();
-  }
-
-  private fail(client: Socket, sequence: number, { number, message }: ProxyError): void {
-    this.errorsSent += 1;
-    client.write(packetOf(sequence, errorOf(number, message)));
-  }
-
-  private relay(client: Socket): void {
-    this.connections += 1;
-    const server = connect({ host: this.target.hostname, port: Number(this.target.port), noDelay: true });
-    for (const [socket, other] of [[client, server] as const, [server, client] as const]) {
-      this.sockets.add(socket);
-      socket.on('error', () => undefined).once('close', () => other.destroy());
+export const startFailingProxy = async (databaseUrl: string) => {
+  const proxy = Object.assign(await NetworkProxy.start(databaseUrl), {
+    error: null as ProxyError | null,
+    errorsSent: 0,
+    /** Ends the open connections. */
+    cut: () => {
+      for (const { client } of proxy.open) client.destroy();
+    },
+  });
+  proxy.hooksOf = ({ client }) => {
+    const fail = (sequence: number, { number, message }: ProxyError): void => {
+      proxy.errorsSent += 1;
+      client.write(packetOf(sequence, errorOf(number, message)));
+    };
+    if (proxy.error?.at === 'greeting') {
+      fail(0, proxy.error);
+      client.end();
+      return { toServer: () => undefined, toClient: () => undefined };
     }
-    if (this.error?.at === 'greeting') {
-      this.fail(client, 0, this.error);
-      return void client.resume().end();
-    }
-    server.pipe(client);
     let sent = '';
-    client.on('data', (bytes: Buffer) => {
-      const { error } = this;
-      if (error === null || bytes[3] !== 0 || bytes[4] !== queryCommand) return void server.write(bytes);
-      if (typeof error.at === 'string') return this.fail(client, 1, error);
-      sent += bytes.toString();
-      server.write(bytes);
-      if (!sent.includes(error.at.commitOf) || !sent.endsWith('COMMIT')) return;
-      server.unpipe(client);
-      server.once('data', () => this.fail(client, 1, error)).resume();
-    });
-  }
-}
+    let ofCommit: ProxyError | null = null;
+    let hasFailed = false;
+    return {
+      toServer: (bytes, pass) => {
+        const { error } = proxy;
+        if (error === null || !isStatement(bytes)) return pass(bytes);
+        if (typeof error.at === 'string') return fail(1, error);
+        sent += bytes.toString();
+        if (sent.includes(error.at.commitOf) && sent.endsWith('COMMIT'))
+          [ofCommit, hasFailed] = [error, false];
+        pass(bytes);
+      },
+      toClient: (bytes, pass) => {
+        if (ofCommit === null) return pass(bytes);
+        if (!hasFailed) fail(1, ofCommit);
+        hasFailed = true;
+      },
+    };
+  };
+  return proxy;
+};

@@ -1,5 +1,5 @@
-import { once } from 'node:events';
-import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { isStatement, makePacketReader, NetworkProxy } from '@spool/test-bed/database-proxies.js';
+import { packetOf } from '@spool/test-bed/support/sign-in-stand-in.js';
 
 /** Replaces parts of each statement. */
 export type Rewrite = readonly [part: RegExp, replacement: string];
@@ -8,35 +8,9 @@ export type Rewrite = readonly [part: RegExp, replacement: string];
 export type Rewriter = () => (statement: string) => string;
 
 const headerBytes = 4;
-const queryCommand = 3;
 
-/** Only a command has the sequence number 0; the packets of the sign-in pass as they are. */
-const rewritten = (packet: Buffer, rewrite: ReturnType<Rewriter>): Buffer => {
-  if (packet[3] !== 0 || packet[headerBytes] !== queryCommand) return packet;
-  const text = packet.subarray(headerBytes).toString('latin1');
-  const body = Buffer.from(rewrite(text), 'latin1');
-  const header = Buffer.alloc(headerBytes);
-  header.writeUIntLE(body.length, 0, 3);
-  return Buffer.concat([header, body]);
-};
-
-const relay = (client: Socket, server: Socket, rewrite: ReturnType<Rewriter>): void => {
-  let pending = Buffer.alloc(0);
-  client.on('data', (bytes: Buffer) => {
-    pending = Buffer.concat([pending, bytes]);
-    while (pending.length >= headerBytes) {
-      const end = headerBytes + pending.readUIntLE(0, 3);
-      if (pending.length < end) return;
-      server.write(rewritten(pending.subarray(0, end), rewrite));
-      pending = pending.subarray(end);
-    }
-  });
-  server.pipe(client);
-  for (const [socket, other] of [[client, server] as const, [server, client] as const]) {
-    socket.on('error', () => undefined);
-    socket.once('close', () => other.destroy());
-  }
-};
+const rewritten = (packet: Buffer, rewrite: ReturnType<Rewriter>): Buffer =>
+  packetOf(0, Buffer.from(rewrite(packet.toString('latin1', headerBytes)), 'latin1'));
 
 const replacing = (rewrites: readonly Rewrite[]) => (text: string) =>
   rewrites.reduce((statement, [part, replacement]) => statement.replaceAll(part, replacement), text);
@@ -47,20 +21,18 @@ export const throughRewritingProxy = async <Result>(
   rewrites: readonly Rewrite[] | Rewriter,
   work: (url: string) => Promise<Result>,
 ): Promise<Result> => {
-  const { hostname: host, port } = new URL(databaseUrl);
-  const proxy = createServer({ noDelay: true }, (client) =>
-    relay(
-      client,
-      connect({ host, port: Number(port), noDelay: true }),
-      typeof rewrites === 'function' ? rewrites() : replacing(rewrites),
-    ),
-  ).listen(0, '127.0.0.1');
-  await once(proxy, 'listening');
-  const url = new URL(databaseUrl);
-  url.port = String((proxy.address() as AddressInfo).port);
+  const proxy = await NetworkProxy.start(databaseUrl, () => {
+    const rewrite = typeof rewrites === 'function' ? rewrites() : replacing(rewrites);
+    const read = makePacketReader();
+    return {
+      toServer: (bytes, pass) => {
+        for (const packet of read(bytes)) pass(isStatement(packet) ? rewritten(packet, rewrite) : packet);
+      },
+    };
+  });
   try {
-    return await work(url.href);
+    return await work(proxy.url);
   } finally {
-    proxy.close();
+    proxy.stopListening();
   }
 };

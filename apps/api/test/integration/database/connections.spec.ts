@@ -1,7 +1,6 @@
 // @nightly It starts a database server of its own, and waits for idle connections to close.
-import { once } from 'node:events';
-import { type AddressInfo, connect, createServer } from 'node:net';
 import { afterEach, describe, expect, it } from '@jest/globals';
+import { type HooksOf, NetworkProxy } from '@spool/test-bed/database-proxies.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { forAllTests, freshName } from '@spool/test-bed/support/spool.js';
@@ -41,21 +40,10 @@ const statusOf = async (name: string): Promise<number> => {
   return Number(row?.['Value']);
 };
 
-/** A proxy that counts connections. `damage` may change the bytes that the server sends. */
-const startProxy = async (url: string, damage: (bytes: Buffer) => void = () => undefined) => {
-  const counts = { opened: 0, closed: 0 };
-  const { hostname: host, port } = new URL(url);
-  const proxy = createServer({ noDelay: true }, (client) => {
-    counts.opened += 1;
-    const toServer = connect({ host, port: Number(port), noDelay: true });
-    toServer.on('data', damage).on('error', () => client.destroy());
-    client.on('error', () => toServer.destroy()).once('close', () => (counts.closed += 1));
-    client.pipe(toServer).pipe(client);
-  }).listen(0, '127.0.0.1');
-  await once(proxy, 'listening');
+const startProxy = async (url: string, hooksOf?: HooksOf) => {
+  const proxy = await NetworkProxy.start(url, hooksOf);
   cleanUps.push(() => proxy.close());
-  const proxied = Object.assign(new URL(url), { port: (proxy.address() as AddressInfo).port });
-  return { url: proxied.href, counts };
+  return proxy;
 };
 
 /** Each leaves no room for another connection of the user, and returns the function that makes room again. */
@@ -86,12 +74,12 @@ describe.each(Object.entries(limits))('A pool at the limit of %s', (_, impose) =
     // The server counts the connections of a user only while the user has a limit.
     await root().query(`CREATE USER ${user} IDENTIFIED BY 'secret' WITH MAX_USER_CONNECTIONS 100`);
     await root().query(`GRANT ALL ON ${new URL(server().url).pathname.slice(1)}.* TO ${user}`);
-    const { url, counts } = await startProxy(urlOf(user));
-    const database = await open(url, poolSize);
+    const proxy = await startProxy(urlOf(user));
+    const database = await open(proxy.url, poolSize);
     await select(database);
     const lift = await impose(user);
-    const before = counts.opened;
-    return { database, lift, attempts: () => counts.opened - before };
+    const before = proxy.connections;
+    return { database, lift, attempts: () => proxy.connections - before };
   };
 
   it.each([
@@ -128,12 +116,12 @@ describe.each(Object.entries(limits))('A pool at the limit of %s', (_, impose) =
 
 describe('The driver', () => {
   it('closes an idle connection so that the server does not count it as aborted', async () => {
-    const { url, counts } = await startProxy(server().url);
-    const database = await open(url, 2);
-    await until('the first connection has closed', () => counts.closed === 1);
+    const proxy = await startProxy(server().url);
+    const database = await open(proxy.url, 2);
+    await until('the first connection has closed', () => proxy.connections - proxy.open.size === 1);
     const aborted = await statusOf('Aborted_clients');
     await Promise.all([select(database), select(database)]);
-    await until('the spare connection has closed', () => counts.closed === 2);
+    await until('the spare connection has closed', () => proxy.connections - proxy.open.size === 2);
     expect(await statusOf('Aborted_clients')).toBe(aborted);
   });
 
@@ -165,11 +153,15 @@ describe('The driver', () => {
     ['the end of the sign-in', (bytes) => (bytes[3] === 2 ? 4 : -1)],
   ])('is given another connection if %s arrives damaged', async (_, findByte) => {
     let damages = 0;
-    const { url } = await startProxy(server().url, (bytes) => {
-      if (damages === 0 || findByte(bytes) < 0) return;
-      damages -= 1;
-      bytes[findByte(bytes)] = 200;
-    });
+    const { url } = await startProxy(server().url, () => ({
+      toClient: (bytes, pass) => {
+        if (damages > 0 && findByte(bytes) >= 0) {
+          damages -= 1;
+          bytes[findByte(bytes)] = 200;
+        }
+        pass(bytes);
+      },
+    }));
     const database = await open(url);
     await database.pool.use(async (connection) => connection.discard());
     damages = 1;

@@ -1,6 +1,6 @@
 // @nightly It cuts each connection of a start.
 import { describe, expect, it } from '@jest/globals';
-import { ResettingProxy } from '@spool/test-bed/support/database-faults.js';
+import { startResettingProxy } from '@spool/test-bed/support/database-faults.js';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
 import { createTestDatabase, forAllTests } from '@spool/test-bed/support/spool.js';
 import { readConfig } from '../../../src/config/config.js';
@@ -41,7 +41,7 @@ describe('The migrations’ lock', () => {
 });
 
 describe('A start', () => {
-  const startThrough = async (proxy: ResettingProxy): Promise<void> => {
+  const startThrough = async (proxy: { url: string }): Promise<void> => {
     const settings = { DATABASE_URL: proxy.url, SPOOL_DATA_DIR: folder(), SPOOL_LOG_LEVEL: 'silent' };
     const application = await createApplication({ ...readConfig(settings), port: 0 });
     await application.close();
@@ -52,7 +52,7 @@ describe('A start', () => {
     let reset = 1;
     for (; ; reset += 1) {
       const chosen = reset;
-      const proxy = await ResettingProxy.start(database().url, (connection) => connection === chosen);
+      const proxy = await startResettingProxy(database().url, (connection) => connection === chosen);
       await startThrough(proxy);
       proxy.close();
       if (proxy.connections < reset) break;

@@ -13,7 +13,7 @@ import { LivenessProbe } from '../../../src/database/liveness.js';
 import { CommitMarker, CommitMarkerCheck } from '../../../src/database/server/commit-markers.js';
 import { PrimaryServer } from '../../../src/features/failover/primary-server.js';
 import { dumpOf, runOn } from '../../support/copied-servers.js';
-import { FailingProxy } from '../../support/failing-proxy.js';
+import { startFailingProxy } from '../../support/failing-proxy.js';
 import {
   countTasks,
   follow,
@@ -187,7 +187,7 @@ describe('A commit that the new primary lacks', () => {
 });
 
 describe('While the address answers with an error', () => {
-  const behindProxy = () => setUp({}, (url) => FailingProxy.start(url));
+  const behindProxy = () => setUp({}, (url) => startFailingProxy(url));
   const failFor = async ({ spool, address }, seconds: number, error): Promise<void> => {
     address.error = error;
     await expect(follow(spool)).rejects.toThrow(error.message);
@@ -260,7 +260,7 @@ describe('An account that has reached an hourly limit', () => {
       );
       await runOn(first, '', `CREATE USER ${limit} IDENTIFIED BY 'a'`, `GRANT ALL ON ${name}.* TO ${limit}`);
       const url = Object.assign(new URL(first.rootUrl + name), { username: limit, password: 'a' });
-      const proxy = await FailingProxy.start(url.href);
+      const proxy = await startFailingProxy(url.href);
       cleanUps.push(() => proxy.close());
       const spool = await start(proxy.url);
       await stopJobs(spool.application);

@@ -5,12 +5,12 @@ import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { createTestDatabase, forAllTests, startSpool } from '@spool/test-bed/support/spool.js';
 import { idsOf, TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { FailingProxy } from '../../support/failing-proxy.js';
+import { startFailingProxy } from '../../support/failing-proxy.js';
 
 const behind = forAllTests(
   async () => {
     const database = await createTestDatabase();
-    return { database, proxy: await FailingProxy.start(database.url) };
+    return { database, proxy: await startFailingProxy(database.url) };
   },
   async ({ database, proxy }) => {
     proxy.close();
@@ -18,7 +18,7 @@ const behind = forAllTests(
   },
 );
 
-const startBehind = (proxy: FailingProxy) =>
+const startBehind = (proxy: { url: string }) =>
   startSpool({ environment: { DATABASE_URL: proxy.url, SPOOL_LOG_LEVEL: 'fatal' } });
 
 const errors = [
