@@ -52,6 +52,8 @@ export class SuspectTraffic {
     const untilMs = performance.now() + roundTimeoutMs;
     await Promise.all(queues.map((queue) => this.makeSuspects(queue, untilMs)));
     await this.askBesideIsolated();
+    // The race throws if a call times out, and the finding would be lost.
+    if (this.findings.length > 0) return;
     for (const queue of queues) await this.enqueue(queue);
     const isOpen = (): boolean => this.completed < this.sent && performance.now() < untilMs;
     const workers = Array.from({ length: workerCount }, (_, index) => ({
