@@ -1,14 +1,12 @@
 // @slow It starts database servers, and kills relays.
 // @builds @spool/cli
-import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { text as readText } from 'node:stream/consumers';
+import type { IncomingMessage } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import { Outbox } from '@spool/client/outbox';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { startHttpProxy } from '@spool/test-bed/support/http-servers.js';
 import { inRepository } from '@spool/test-bed/support/manual.js';
 import { insertOf, malformed, task, type Row } from '@spool/test-bed/support/outbox-rows.js';
 import { shopKinds, startShopServer } from '@spool/test-bed/support/shop-server.js';
@@ -32,32 +30,22 @@ const typesIn = async (threadId: string) => {
 };
 
 /** Returns the status of a gateway's page, or passes the request on. */
-type Gate = (request: string, forward: () => Promise<Response>) => Promise<Response | number> | number;
+type Gate = (
+  request: string,
+  forward: () => Promise<IncomingMessage>,
+) => Promise<IncomingMessage | number> | number;
 let gate: Gate;
 
 const gateway = forAllTests(
-  async () => {
-    const server = createServer(async (request, response) => {
-      const body = await readText(request).catch(() => '');
-      const headers = ['authorization', 'content-type', 'spool-numbers']
-        .filter((name) => name in request.headers)
-        .map((name): [string, string] => [name, String(request.headers[name])]);
-      const answer = await gate(`${request.url} ${body}`, () =>
-        fetch(`${spool.url}${request.url}`, { method: 'POST', headers, body }),
-      );
+  () =>
+    startHttpProxy(spool.url, async ({ path, body, response, forward, send }) => {
+      const answer = await gate(`${path} ${body.toString()}`, forward);
       if (typeof answer === 'number')
         response.writeHead(answer).end(answer === 201 ? '{"tasks":[]}' : '<html>');
-      else
-        response
-          .writeHead(answer.status, { 'content-type': answer.headers.get('content-type') ?? '' })
-          .end(await answer.text());
-    });
-    await once(server.listen(0, '127.0.0.1'), 'listening');
-    return server;
-  },
-  async (server) => void server.close(),
+      else send(answer);
+    }),
+  async ({ close }) => close(),
 );
-const gatewayUrl = () => `http://127.0.0.1:${(gateway().address() as AddressInfo).port}`;
 
 describe.each(shopKinds)('The Java outbox on %s', (kind) => {
   const shop = forAllTests(
@@ -157,12 +145,12 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
       );
     await write(types.slice(0, 40));
     for (const startRelay of [startJava, startNode]) {
-      const victim = startRelay(gatewayUrl());
+      const victim = startRelay(gateway().url);
       let stored = 0;
       // The kill comes when Spool has a batch whose rows are still in the table.
       gate = async (_request, forward) => {
         const answer = await forward();
-        if (answer.ok && (stored += 1) === 2) await victim.end();
+        if (Number(answer.statusCode) < 300 && (stored += 1) === 2) await victim.end();
         return answer;
       };
       await victim.until('the kill', () => stored === 2);
@@ -228,7 +216,7 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
       }
       return answer;
     };
-    const relay = startRelay(gatewayUrl());
+    const relay = startRelay(gateway().url);
     await relay.until('the retry', async () => (await typesIn(full)).length === 2);
     await relay.end();
     gate = () => 503;
@@ -291,7 +279,7 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
     gate = (request, forward) =>
       outages.shift() ??
       (request.includes('forbidden') || (isClosed && request.includes(`/${closed}/`)) ? 403 : forward());
-    const relay = startJava(gatewayUrl());
+    const relay = startJava(gateway().url);
     await untilPending(relay, 3);
     expect([await typesIn(queue), await typesIn(closed)]).toEqual([['free'], []]);
 

@@ -4,19 +4,19 @@ import type { AuditEntry, Operator, Page, Problem, Session } from '@spool/contra
 import type { ApiResponse } from '@spool/test-bed/caller.js';
 import type { Page as BrowserPage } from 'playwright-core';
 import { callerWithCookie, signInAdmin } from '@spool/test-bed/support/callers.js';
-import { TestProxy } from '@spool/test-bed/support/replicas.js';
+import { type HttpProxy, startHttpProxy } from '@spool/test-bed/support/http-servers.js';
 import { adminPassword, startSpool, type TestSpool } from '@spool/test-bed/support/spool.js';
 import { enterCredentials, setUpTab, signOut, toast } from './support/console.js';
 import { TestIdentityProvider, type TokenChange } from './support/identity-provider.js';
 import { expectShown } from './support/page-checks.js';
 
 const tab = setUpTab();
-let proxy: TestProxy;
+let proxy: HttpProxy;
 let provider: TestIdentityProvider;
 let spool: TestSpool;
 
 beforeAll(async () => {
-  proxy = await TestProxy.open();
+  proxy = await startHttpProxy('');
   provider = await TestIdentityProvider.start({
     redirectUri: `${proxy.url}/sign-in/answer`,
     claimsIn: 'id-token',
@@ -25,7 +25,7 @@ beforeAll(async () => {
 });
 
 beforeEach(() => {
-  proxy.routeTo(() => spool.url);
+  proxy.target = spool.url;
   provider.publishOwnKeys();
   provider.registeredMethod = null;
   provider.accounts.set('7', { name: 'ann', groups: ['on-call'] });
@@ -34,7 +34,7 @@ beforeEach(() => {
 afterAll(async () => {
   await spool.close();
   await provider.stop();
-  await proxy.close();
+  proxy.close();
 });
 
 const callWith = (cookie: string) => callerWithCookie(proxy.url, cookie);
@@ -232,7 +232,7 @@ describe('Signing in at the identity provider', () => {
   it('may begin on one replica and end on another', async () => {
     const signIn = await begin();
     const sibling = await spool.startSibling();
-    proxy.routeTo(() => sibling.url);
+    proxy.target = sibling.url;
 
     expect((await finish(signIn)).body.session).toMatchObject({ username: 'ann', role: 'operator' });
     await sibling.close();
@@ -268,7 +268,7 @@ describe('A provider', () => {
       SPOOL_OIDC_CLIENT_SECRET: secret,
     };
     const wrong = await startSpool({ environment });
-    proxy.routeTo(() => wrong.url);
+    proxy.target = wrong.url;
 
     const logged = await reasonsLogged(wrong, async () =>
       expectRejected(await begin(), 'check SPOOL_OIDC_CLIENT_ID and SPOOL_OIDC_CLIENT_SECRET'),
@@ -410,7 +410,7 @@ describe('A provider that does not respond', () => {
   it('prevents neither the start of a replica nor a sign-in with a password', async () => {
     await provider.stop();
     const sibling = await spool.startSibling();
-    proxy.routeTo(() => sibling.url);
+    proxy.target = sibling.url;
     const page = await tab().open(`${proxy.url}/sign-in`, null);
 
     await providerButton(page).click();
@@ -514,7 +514,7 @@ describe('Where passwords and the sign-out at the provider are switched off', ()
       ...userinfo.environment,
     };
     const closed = await startSpool({ environment });
-    proxy.routeTo(() => closed.url);
+    proxy.target = closed.url;
 
     const page = await signInAs('8');
     await expectSignedInAs(page, 'bob', 'viewer');

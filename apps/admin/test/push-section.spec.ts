@@ -33,7 +33,7 @@ const pushWithSecrets = (queue: string) =>
 /** The request that the stored settings lead to. */
 const nextRequest = async (queue: string) => {
   await stage.client.queues.testPush(queue);
-  return receiver().requests.at(-1);
+  return receiver().deliveries.at(-1);
 };
 
 describe('the push of a queue', () => {
@@ -110,13 +110,13 @@ describe('the push of a queue', () => {
     await page.getByLabel('Payload').fill('1'.repeat(1_001));
     await click(page, 'Send');
     await expectText(page, 'A number has at most 1000 characters');
-    expect(receiver().requests).toEqual([]);
+    expect(receiver().deliveries).toEqual([]);
     await page.getByLabel('Payload').fill('{"order":7}');
     await click(page, 'Send');
     await expectText(page, 'Not delivered. Status 503');
     await expectText(page, markup);
     await expectNoBarrier(page);
-    expect(receiver().requests.at(-1)).toMatchObject({
+    expect(receiver().deliveries.at(-1)).toMatchObject({
       headers: { 'x-key': 'a:b, c' },
       task: { type: 'spool.test', payload: { order: 7 } },
     });

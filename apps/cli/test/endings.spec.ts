@@ -1,15 +1,17 @@
 // @nightly It waits for real timeouts.
-import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { createServer, type RequestListener, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
-import { buffer } from 'node:stream/consumers';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import type { CreatedApiKey } from '@spool/contracts';
 import { setUpFolder, until } from '@spool/test-bed/support/eventually.js';
+import {
+  type HttpProxy,
+  passOn,
+  type ProxiedCall,
+  startHttpProxy,
+} from '@spool/test-bed/support/http-servers.js';
 import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
@@ -79,26 +81,16 @@ describe('The command line without its output', () => {
   });
 });
 
-const servers: Server[] = [];
+const gateways: HttpProxy[] = [];
 afterEach(() => {
-  for (const server of servers.splice(0)) server.close().closeAllConnections();
+  for (const gateway of gateways.splice(0)) gateway.close();
 });
 
 /** The command line behind a gateway. A request goes on to Spool unless `intercepts` returns true. */
-const behindGateway = async (intercepts: (...given: Parameters<RequestListener>) => boolean) => {
-  const server = createServer(async (request, response) => {
-    if (intercepts(request, response)) return;
-    const body = await buffer(request);
-    const answer = await fetch(`${spool.url}${request.url}`, {
-      method: request.method ?? 'GET',
-      headers: { authorization: `Bearer ${spool.apiKey}`, 'content-type': 'application/json' },
-      body: body.length === 0 ? null : body,
-    });
-    response.writeHead(answer.status, { 'content-type': 'application/json' }).end(await answer.text());
-  });
-  servers.push(server);
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  return commandLine({ SPOOL_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}` });
+const behindGateway = async (intercepts: (call: ProxiedCall) => boolean) => {
+  const gateway = await startHttpProxy(spool.url, (call) => intercepts(call) || passOn(call));
+  gateways.push(gateway);
+  return commandLine({ SPOOL_URL: gateway.url, SPOOL_API_KEY: spool.apiKey });
 };
 
 it('spool alerts set keeps the settings of a newer Spool, and leaves out its state', async () => {
@@ -106,27 +98,25 @@ it('spool alerts set keeps the settings of a newer Spool, and leaves out its sta
   const state = { name: 'ops', url: '(hidden)', lastSentAt: null, failingSince: null, error: null };
   const stored = { ...known, ...state, quietHours: { from: 22 }, sentToday: 3 };
   const accepted = [];
-  const newer = await behindGateway((request, response) => {
+  const newer = await behindGateway(({ method, body: bytes, response }) => {
     const send = (status, body) =>
-      response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
+      response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body))
+        .writableEnded;
     const errors = [{ path: '/sentToday', message: 'There is no "sentToday" here.' }];
-    void buffer(request).then((bytes) => {
-      if (request.method === 'GET') return send(200, { items: [stored] });
-      const body = JSON.parse(bytes.toString());
-      if ('sentToday' in body)
-        return send(400, {
-          type: 'x',
-          title: 'x',
-          status: 400,
-          code: 'validation_failed',
-          detail: 'x',
-          requestId: 'x',
-          errors,
-        });
-      accepted.push(body);
-      return send(200, stored);
-    });
-    return true;
+    if (method === 'GET') return send(200, { items: [stored] });
+    const body = JSON.parse(bytes.toString());
+    if ('sentToday' in body)
+      return send(400, {
+        type: 'x',
+        title: 'x',
+        status: 400,
+        code: 'validation_failed',
+        detail: 'x',
+        requestId: 'x',
+        errors,
+      });
+    accepted.push(body);
+    return send(200, stored);
   });
   expect((await newer.run(['alerts', 'set', 'ops', '--min-severity', 'critical'])).code).toBe(0);
   expect(accepted).toEqual([
@@ -144,13 +134,8 @@ it.each([
   await makeDead(tasks, queue, [{}, {}]);
   await tasks.enqueue(queue);
   const sent = [];
-  const watched = await behindGateway((request) => {
-    const parts = [];
-    request.on('data', (part) => parts.push(part)).pause();
-    request.on(
-      'end',
-      () => request.method === 'POST' && sent.push(JSON.parse(Buffer.concat(parts).toString())),
-    );
+  const watched = await behindGateway(({ method, body }) => {
+    if (method === 'POST') sent.push(JSON.parse(body.toString()));
     return false;
   });
   expect((await watched.run([...command.split(' '), '--queue', queue, '--yes', '--no-wait'])).code).toBe(0);
@@ -161,7 +146,7 @@ describe('The command line behind a sign-in page', () => {
   it.each(['enqueue orders 1', 'queues', 'tail', 'work orders --exec true'])(
     'ends %s with a clear message',
     async (line) => {
-      const gated = await behindGateway(({ url }, response) => {
+      const gated = await behindGateway(({ path: url, response }) => {
         if (url === '/sign-in')
           response.writeHead(200, { 'content-type': 'text/html' }).end('<h1>Sign in</h1>');
         else response.writeHead(302, { location: '/sign-in' }).end();
@@ -228,7 +213,7 @@ describe('The command line half-way', () => {
       `schedules:\n  one: &one { queue: ${queue}, task: { payload: 1 }, specs: [{ cron: '@yearly' }] }\n  two: *one`,
     );
     const failing = await behindGateway(
-      ({ url }, response) => url === '/v1/schedules/two' && response.destroy().destroyed,
+      ({ path: url, response }) => url === '/v1/schedules/two' && response.destroy().destroyed,
     );
     expect(await failing.run(['schedules', 'apply', file, '--yes'])).toMatchObject({
       code: 3,

@@ -227,7 +227,7 @@ it('a test push has exact numbers, and a header may be named like a payload', as
   const queue = await tasks.makeQueue();
   await run(['queues', 'push', 'set', queue, '--to', receiver().url, '--header', 'payload: 1.0']);
   await run(['queues', 'push', 'test', queue, '--payload', order, exact]);
-  expect(receiver().requests.at(-1)?.body).toContain(order);
+  expect(receiver().deliveries.at(-1)?.body).toContain(order);
   expect(await run(['export', queue])).toContain('payload: (hidden)');
 });
 

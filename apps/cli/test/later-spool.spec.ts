@@ -28,7 +28,7 @@ const folder = setUpFolder();
 const [withFields, withValues] = [false, true].map((hasValues) =>
   forAllTests(
     () => startLaterSpool(spool.url, hasValues),
-    (proxy) => proxy.stop(),
+    (proxy) => proxy.close(),
   ),
 );
 const through = (proxy) => commandLine({ SPOOL_URL: proxy().url, SPOOL_API_KEY: spool.apiKey });

@@ -41,8 +41,8 @@ describe('spool queues push', () => {
       code: 0,
       stdout: expect.stringMatching(/^delivered +yes\nstatus +200\n.*\nbody +thanks\n$/),
     });
-    expect(receiver().requests.at(-1)).toMatchObject({
-      url: '/tasks?key=k1',
+    expect(receiver().deliveries.at(-1)).toMatchObject({
+      path: '/tasks?key=k1',
       headers: { 'x-key': 'k2:a, b' },
       task: { payload: { order: 7 } },
     });
@@ -59,7 +59,7 @@ describe('spool queues push', () => {
     const queue = await makePushQueue('--header', 'X-A: 1', '--header', 'X-B: 2', '--header', 'X-C: 3');
     await push(['set', queue, '--header', 'x-a: 4', '--remove-header', 'x-b']);
     await push(['test', queue]);
-    const headers = receiver().requests.at(-1)?.headers ?? {};
+    const headers = receiver().deliveries.at(-1)?.headers ?? {};
     expect([headers['x-a'], headers['x-b'], headers['x-c']]).toEqual(['4', undefined, '3']);
   });
 

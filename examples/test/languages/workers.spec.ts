@@ -87,13 +87,13 @@ describe('The worker in Go', () => {
     const keepalive: Fault[] = [];
     const { first, second, proxy, worker } = await startOn([endless, quick], { keepalive });
     await worker.untilPrinted(`started ${first}`);
-    if (outage === 'goes away') proxy.goAway();
+    if (outage === 'goes away') proxy.close();
     else keepalive.push(...Array<Fault>(100).fill('silent'));
     await worker.untilPrinted(`stopped ${first}`);
     const stoppedAt = Date.now();
     keepalive.length = 0;
     expect(stoppedAt).toBeLessThan(Date.parse((await read(first)).lease?.expiresAt ?? ''));
-    if (outage === 'goes away') await proxy.comeBack();
+    if (outage === 'goes away') await proxy.listen();
     expect((await ended(second)).state).toBe('COMPLETED');
     expect((await read(first)).history).toMatchObject([{ outcome: 'lapsed' }]);
   });

@@ -1,5 +1,5 @@
-import { createServer, type IncomingHttpHeaders, type ServerResponse } from 'node:http';
-import { once } from 'node:events';
+import type { IncomingHttpHeaders, ServerResponse } from 'node:http';
+import { startHttpServer } from '@spool/test-bed/support/http-servers.js';
 
 /** A recorded request. */
 export interface RecordedRequest {
@@ -24,21 +24,14 @@ export const json =
 export const startRecordingServer = async () => {
   const requests: RecordedRequest[] = [];
   let reply: Reply = json(200, {});
-  const server = createServer(async (incoming, response) => {
-    const chunks: Buffer[] = [];
-    for await (const chunk of incoming) chunks.push(Buffer.from(chunk));
-    const text = Buffer.concat(chunks).toString('utf8');
-    const { method = '', url = '', headers } = incoming;
+  const server = await startHttpServer(({ method, path: url, headers, body, response }) => {
+    const text = body.toString();
     const request = { method, url, headers, body: text === '' ? undefined : JSON.parse(text) };
     requests.push(request);
     reply(response, request);
   });
-  server.listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const address = server.address();
-  if (address === null || typeof address === 'string') throw new Error('The server has no port.');
   return {
-    url: `http://127.0.0.1:${address.port}`,
+    url: server.url,
     requests,
     respondWith: (next: Reply): void => void (reply = next),
     lastRequest: (): RecordedRequest => {
@@ -46,11 +39,7 @@ export const startRecordingServer = async () => {
       if (last === undefined) throw new Error('No request came.');
       return last;
     },
-    stop: async (): Promise<void> => {
-      server.closeAllConnections();
-      server.close();
-      await once(server, 'close');
-    },
+    stop: async (): Promise<void> => server.close(),
   };
 };
 

@@ -2,13 +2,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
-import {
-  createServer,
-  type IncomingMessage,
-  request as sendOn,
-  type Server,
-  type ServerResponse,
-} from 'node:http';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, jest } from '@jest/globals';
@@ -191,56 +184,6 @@ export const startHaproxyBefore = async (replicaPorts: readonly number[]): Promi
   for (const index of replicaPorts.keys()) await untilReplica(index, 'UP');
   return { url: `http://${localAddress(ports.spool)}`, untilReplica, close: () => haproxy.close() };
 };
-
-/** Selects the replica of a request by its path. */
-export type ChooseReplica = (path: string) => string;
-
-/** A proxy for replicas whose address is known before they start. */
-export class TestProxy {
-  private choose: ChooseReplica = () => {
-    throw new Error('The proxy has no replica.');
-  };
-
-  private constructor(
-    private readonly server: Server,
-    readonly url: string,
-  ) {
-    server.on('request', (request: IncomingMessage, response: ServerResponse) =>
-      this.forward(request, response),
-    );
-  }
-
-  static async open(): Promise<TestProxy> {
-    const server = createServer().listen(0, '127.0.0.1');
-    await once(server, 'listening');
-    const address = server.address();
-    if (address === null || typeof address === 'string') throw new Error('The proxy has no port.');
-    return new TestProxy(server, `http://127.0.0.1:${address.port}`);
-  }
-
-  /** Sends later requests to the selected replicas. */
-  routeTo(choose: ChooseReplica): void {
-    this.choose = choose;
-  }
-
-  async close(): Promise<void> {
-    const closed = once(this.server, 'close');
-    this.server.close();
-    this.server.closeAllConnections();
-    await closed;
-  }
-
-  private forward(request: IncomingMessage, response: ServerResponse): void {
-    const { url = '/', method = 'GET', headers } = request;
-    const onward = sendOn(new URL(url, this.choose(url)), { method, headers }, (upstream) => {
-      response.writeHead(upstream.statusCode ?? 502, upstream.headers);
-      upstream.pipe(response);
-    });
-    onward.on('error', () => response.destroy());
-    response.once('close', () => onward.destroy());
-    request.pipe(onward);
-  }
-}
 
 /** Runs a built program of the API, such as `migrate`; returns its exit code and output. */
 export const runProgram = async (

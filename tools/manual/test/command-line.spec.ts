@@ -212,7 +212,7 @@ describe('The examples of the pages on the command line', () => {
     await run('spool apply secrets.yaml --yes', { environment });
     expect(await cli.json('queues', 'push', 'secret', 'webhooks')).toMatchObject({ secret: signingSecret });
     await cli.json('queues', 'push', 'test', 'webhooks');
-    expect(receiver().requests.at(-1)?.headers).toMatchObject({ authorization: 'Bearer t1' });
+    expect(receiver().deliveries.at(-1)?.headers).toMatchObject({ authorization: 'Bearer t1' });
   });
 
   const work = block('--exec');
@@ -244,7 +244,7 @@ describe('The examples of the pages on the command line', () => {
     await terminal.save('headers.txt', 'X-Shop: 7\n');
     const printed = await run(push.replace('https://shop.example/tasks', receiver().url));
     expect(printed).toContain(`\n${signingSecret}\ndelivered  yes\n`);
-    expect(receiver().requests.at(-1)).toMatchObject({
+    expect(receiver().deliveries.at(-1)).toMatchObject({
       headers: { 'x-shop': '7' },
       task: { payload: { order: 1 } },
     });

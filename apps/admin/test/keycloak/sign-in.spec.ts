@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 import { callerWithCookie } from '@spool/test-bed/support/callers.js';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
 import { blockWith, inRepository } from '@spool/test-bed/support/manual.js';
-import { TestProxy } from '@spool/test-bed/support/replicas.js';
+import { type HttpProxy, startHttpProxy } from '@spool/test-bed/support/http-servers.js';
 import { adminPassword, startSpool, type TestSpool } from '@spool/test-bed/support/spool.js';
 import { enterCredentials, setUpTab, signOut, toast } from '../support/console.js';
 import { expectShown } from '../support/page-checks.js';
@@ -35,7 +35,7 @@ const tab = setUpTab();
 const installations: TestSpool[] = [];
 let keycloak: KeycloakServer;
 let realm: Realm;
-let proxy: TestProxy;
+let proxy: HttpProxy;
 let spool: TestSpool;
 
 /** Puts a new installation with the settings of the manual behind Spool's public address. */
@@ -51,7 +51,7 @@ const install = async (changes: Record<string, string> = {}): Promise<TestSpool>
   });
   installations.push(started);
   for (const queue of queues) await started.call('PUT', `/v1/queues/${queue}`, {});
-  proxy.routeTo(() => started.url);
+  proxy.target = started.url;
   return started;
 };
 
@@ -59,19 +59,19 @@ const install = async (changes: Record<string, string> = {}): Promise<TestSpool>
 afterAll(async () => {
   await keycloak?.stop();
   await Promise.all(installations.map((each) => each.close()));
-  await proxy?.close();
+  proxy?.close();
 });
 const folder = setUpFolder();
 
 beforeAll(async () => {
   keycloak = await KeycloakServer.createIn(folder());
   await keycloak.start();
-  proxy = await TestProxy.open();
+  proxy = await startHttpProxy('');
   realm = await Realm.create(keycloak, proxy.url, groups);
   spool = await install();
 });
 
-beforeEach(() => proxy.routeTo(() => spool.url));
+beforeEach(() => void (proxy.target = spool.url));
 
 const providerButton = (page: Page) => page.getByRole('button', { name: 'Sign in with OpenID Connect' });
 const accountButton = (page: Page) => page.getByRole('button', { name: 'Account and display' });
@@ -321,7 +321,7 @@ it('keeps sessions and passwords working while Keycloak is stopped, and needs no
   expect(await access()).toBe('ended');
 
   const sibling = await spool.startSibling();
-  proxy.routeTo(() => sibling.url);
+  proxy.target = sibling.url;
   await enterCredentials(page, 'admin', adminPassword);
   await expectShown(accountButton(page));
 

@@ -1,7 +1,6 @@
-import { once } from 'node:events';
-import { createServer, request as send } from 'node:http';
 import { createInterface } from 'node:readline';
 import { routes } from '@spool/contracts';
+import { startHttpProxy } from '@spool/test-bed/support/http-servers.js';
 
 /** Each value of an enumeration in a response, as `member:value`. */
 const enumerated = new Set<string>();
@@ -31,27 +30,15 @@ const ofLaterRelease = (value, hasValues: boolean, name = '') => {
 /** A proxy that adds a member to each object of a response. With `hasValues`, each enumeration has an unknown value. */
 export const startLaterSpool = async (url: string, hasValues: boolean) => {
   const calls: string[] = [];
-  const server = createServer((request, response) => {
-    const { method, headers } = request;
-    calls.push(`${method} ${request.url} ${headers['if-match'] ?? ''}`);
-    const options = { method, headers: { ...headers, 'accept-encoding': 'identity' }, agent: false };
-    const forwarded = send(`${url}${request.url}`, options, (reply) => {
-      const { 'content-length': _, ...replyHeaders } = reply.headers;
-      response.writeHead(reply.statusCode, replyHeaders);
-      const lines = createInterface({ input: reply }).on('error', () => undefined);
-      lines.on('close', () => response.end());
-      lines.on('line', (line) => {
-        const change = (json) => JSON.stringify(ofLaterRelease(JSON.parse(json), hasValues));
-        response.write(`${line.replace(/(?<=^|^data: )\{.*/, change)}\n`);
-      });
-    });
-    request.pipe(forwarded.on('error', () => response.destroy()));
-    response.on('close', () => forwarded.destroy());
+  const change = (json) => JSON.stringify(ofLaterRelease(JSON.parse(json), hasValues));
+  async function* linesOf(input) {
+    for await (const line of createInterface({ input }))
+      yield `${line.replace(/(?<=^|^data: )\{.*/, change)}\n`;
+  }
+  const proxy = await startHttpProxy(url, async ({ method, path, headers, forward, send }) => {
+    calls.push(`${method} ${path} ${headers['if-match'] ?? ''}`);
+    const reply = await forward();
+    send(reply, linesOf(reply));
   });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  const stop = () => {
-    server.closeAllConnections();
-    server.close();
-  };
-  return { url: `http://127.0.0.1:${server.address().port}`, calls, stop };
+  return { ...proxy, calls };
 };

@@ -1,10 +1,7 @@
 // @nightly It sends thousands of requests.
-import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { buffer } from 'node:stream/consumers';
 import { describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
+import { startHttpProxy } from '@spool/test-bed/support/http-servers.js';
 import { forAllTests } from '@spool/test-bed/support/spool.js';
 import { setUpReplica } from '@spool/test-bed/support/task-calls.js';
 
@@ -15,30 +12,27 @@ const proxy = forAllTests(
   async () => {
     const state = { losesResponses: false, batches: 0 };
     const seen = new Set<string>();
-    const server = createServer(async (request, response) => {
-      const { url = '', headers } = request;
-      const body = await buffer(request);
-      const key = headers['idempotency-key']?.toString() ?? null;
-      const passed = await spool.call('POST', url, body, { 'idempotency-key': key });
-      if (url.endsWith('/batch')) state.batches += 1;
-      const identity = `${url} ${key} ${body.toString()}`;
-      if (state.losesResponses && !seen.has(identity)) response.destroy();
-      else response.writeHead(passed.status).end(JSON.stringify(passed.body));
-      seen.add(identity);
-    }).listen(0, '127.0.0.1');
-    await once(server, 'listening');
-    return { server, state, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
+    const started = await startHttpProxy(
+      spool.url,
+      async ({ path, headers, body, response, forward, send }) => {
+        const reply = await forward();
+        if (path.endsWith('/batch')) state.batches += 1;
+        const identity = `${path} ${String(headers['idempotency-key'])} ${body.toString()}`;
+        if (state.losesResponses && !seen.has(identity)) response.destroy();
+        else send(reply);
+        seen.add(identity);
+      },
+    );
+    return { ...started, state };
   },
-  async ({ server }) => {
-    server.closeAllConnections();
-    await once(server.close(), 'close');
-  },
+  async ({ close }) => close(),
 );
 
 const clientThroughProxy = (losesResponses: boolean, mergeEnqueues?: boolean) => {
   Object.assign(proxy().state, { losesResponses, batches: 0 });
   return new SpoolClient({
     url: proxy().url,
+    apiKey: spool.apiKey,
     mergeEnqueues,
     retry: { idempotencyKeys: true, initialDelayMs: 1 },
   });
