@@ -15,11 +15,13 @@ const causeFields: readonly unknown[] = ['cause', 'errors'];
 const maxValues = 10_000;
 /** Objects take turns, so that a long list does not crowd out the small fields beside it. */
 const valuesPerTurn = 100;
+/** Errors and causes are read first, but a long list of them must leave room for the small fields beside it. */
+const valuesKeptForData = 1_000;
 const leftOut = '[left out]';
 
 const customInspect = Symbol.for('nodejs.util.inspect.custom');
 
-/** The copies of errors. A method of a copy can return the copy, which needs no second search. */
+/** The copies that have a class. A method of a copy can return the copy, which needs no second search. */
 const finished = new WeakSet<object>();
 
 /** What the logger gets in place of an object. Later calls of getters share it, so that a cycle stays a cycle. */
@@ -41,6 +43,8 @@ interface Part {
   readonly members: Member[];
   /** Null once all members have been read. */
   unread: Iterator<Member, undefined> | null;
+  hasHttpField: boolean;
+  /** True if it needs a copy for another reason, such as a getter that could show an HTTP field. */
   needsCopy: boolean;
 }
 
@@ -102,7 +106,7 @@ const hidesHeaders = (value: object): boolean =>
 /** Reads the next members of an object, and returns how many it has read. */
 const takeTurn = (part: Part, link: (member: Member) => void): number => {
   const { original } = part;
-  if (hidesHeaders(original)) Object.assign(part, { needsCopy: true, unread: null });
+  if (hidesHeaders(original)) Object.assign(part, { hasHttpField: true, unread: null });
   // `toJSON` can show what private fields hold. Pino marks each error, and so throws for a frozen one.
   if (isError(original) && ('toJSON' in original || !Object.isExtensible(original))) part.needsCopy = true;
   for (let read = 0; read < valuesPerTurn; read += 1) {
@@ -111,7 +115,7 @@ const takeTurn = (part: Part, link: (member: Member) => void): number => {
       part.unread = null;
       return read;
     }
-    if (isHttpField(original, member)) part.needsCopy = true;
+    if (isHttpField(original, member)) part.hasHttpField = true;
     else {
       if (member.isGetter === true && (isError(original) || isPlain(original))) part.needsCopy = true;
       part.members.push(member);
@@ -129,7 +133,8 @@ const partsOf = (root: object, copies: Copies): Part[] => {
   const partOf = (original: object, line: Part[]): Part => {
     let part = parts.get(original);
     if (part === undefined) {
-      part = { original, holders: [], members: [], unread: membersOf(original), needsCopy: false };
+      const unread = membersOf(original);
+      part = { original, holders: [], members: [], unread, hasHttpField: false, needsCopy: false };
       parts.set(original, part);
       line.push(part);
     }
@@ -137,7 +142,7 @@ const partsOf = (root: object, copies: Copies): Part[] => {
   };
   partOf(root, causes);
   for (let room = maxValues; room > 0;) {
-    const line = causes.length > 0 ? causes : data;
+    const line = data.length === 0 || (causes.length > 0 && room > valuesKeptForData) ? causes : data;
     const part = line.shift();
     if (part === undefined) break;
     const link = ({ key, value }: Member): void => {
@@ -163,18 +168,17 @@ const emptyErrorLike = (original: Error): Error => {
   return copy;
 };
 
-/**
- * An object of another class is left out, because only its class knows what may be printed of it. If it only holds too
- * much data, and its class has no say in how it is printed, its fields are shown as plain data.
- */
-const emptyLike = ({ original, members, unread }: Part, isOnlyLarge: boolean): object | typeof leftOut => {
+/** An object of another class that leads to an HTTP field is left out, because it may keep more of the call. */
+const emptyLike = ({ original, members, unread }: Part, leadsToHttp: boolean): object | typeof leftOut => {
   if (unread !== null && members.length === 0) return leftOut;
   if (isError(original)) return emptyErrorLike(original);
   if (Array.isArray(original)) return [];
   if (original instanceof Map) return new Map();
   if (original instanceof Set) return new Set();
-  const isData = isPlain(original) || (isOnlyLarge && !('toJSON' in original || customInspect in original));
-  return isData && builtInClassOf(original) === 'Object' ? {} : leftOut;
+  if (builtInClassOf(original) !== 'Object' || (leadsToHttp && !isPlain(original))) return leftOut;
+  const copy = {};
+  if (!isPlain(original)) Reflect.setPrototypeOf(copy, Reflect.getPrototypeOf(original));
+  return copy;
 };
 
 const withHolders = (parts: readonly Part[]): Set<Part> => {
@@ -215,10 +219,11 @@ const fill = (copy: object, { original, members, unread }: Part, copies: Copies)
 };
 
 /** Keeps the methods of a copy from bringing the HTTP fields back, and from failing for want of private fields. */
-const shield = (copy: object, original: object, copies: Copies): void => {
+const shield = (copy: object, original: object, copies: Copies, leadsToHttp: boolean): void => {
   for (const key of httpFields)
     if (isPropertyKey(key) && key in copy && !Object.hasOwn(copy, key)) define(copy, key, undefined);
-  const inherited = classesOf(copy).flatMap((owner) => Reflect.ownKeys(owner));
+  // Serializers call any method of an error. Data can be thousands of objects, and is only printed.
+  const inherited = isError(copy) ? classesOf(copy).flatMap((owner) => Reflect.ownKeys(owner)) : ['toString'];
   for (const key of new Set(['toJSON', customInspect, ...inherited])) {
     const owner = [copy, ...classesOf(copy)].find((one) => Object.hasOwn(one, key)) ?? copy;
     const method: unknown = Reflect.getOwnPropertyDescriptor(owner, key)?.value;
@@ -226,9 +231,13 @@ const shield = (copy: object, original: object, copies: Copies): void => {
     define(copy, key, (...given: unknown[]): unknown => {
       const answerOf = (target: object): unknown =>
         attempt((): unknown => Reflect.apply(method, target, given));
-      // A text cannot be filtered, so it must not come from the original. The copy as an answer means "as usual".
-      if (key === customInspect) return (owner === copy ? undefined : answerOf(copy)) ?? copy;
-      return withoutHttpFields(answerOf(copy) ?? answerOf(original), copies);
+      if (key !== customInspect) return withoutHttpFields(answerOf(copy) ?? answerOf(original), copies);
+      const ofCopy = owner === copy ? undefined : answerOf(copy);
+      if (ofCopy !== undefined) return ofCopy;
+      const ofOriginal = leadsToHttp ? undefined : withoutHttpFields(answerOf(original), copies);
+      // A text cannot be filtered, and private fields may hold a call. The copy as an answer means "as usual".
+      const showsCall = typeof ofOriginal === 'string' && /header|authorization|cookie/i.test(ofOriginal);
+      return (showsCall ? undefined : ofOriginal) ?? (isError(copy) ? copy : leftOut);
     });
   }
   finished.add(copy);
@@ -241,15 +250,18 @@ const shield = (copy: object, original: object, copies: Copies): void => {
 const withoutHttpFields = (error: unknown, copies: Copies): unknown => {
   if (!isRecord(error) || ArrayBuffer.isView(error) || finished.has(error)) return error;
   const parts = copies.has(error) ? [] : partsOf(error, copies);
-  const filtered = withHolders(parts.filter(({ needsCopy }) => needsCopy));
-  const changed = withHolders(parts.filter(({ needsCopy, unread }) => needsCopy || unread !== null));
+  const filtered = withHolders(parts.filter(({ hasHttpField }) => hasHttpField));
+  const changed = withHolders(
+    parts.filter((part) => part.hasHttpField || part.needsCopy || part.unread !== null),
+  );
   for (const part of changed)
-    copies.set(part.original, attempt(() => emptyLike(part, !filtered.has(part))) ?? leftOut);
+    copies.set(part.original, attempt(() => emptyLike(part, filtered.has(part))) ?? leftOut);
   for (const part of changed) {
     const copy = copies.get(part.original);
     if (typeof copy !== 'object') continue;
     fill(copy, part, copies);
-    if (isError(copy)) shield(copy, part.original, copies);
+    if (isError(copy) || (builtInClassOf(copy) === 'Object' && !isPlain(copy)))
+      shield(copy, part.original, copies, filtered.has(part));
   }
   return copies.get(error) ?? error;
 };

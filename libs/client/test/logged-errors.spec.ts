@@ -113,6 +113,7 @@ describe('The log of a failed attempt', () => {
     'errors in a map and a set': () =>
       failed({ byId: new Map([[1, new CallError()]]), all: new Set([new CallError()]) }),
     'an error in an object of a class': () => failed({ outcome: new Outcome(new CallError()) }),
+    'private fields in an object of a class': () => failed({ outcome: new Outcome(new PrivateError()) }),
     'an error behind much data': () =>
       failed({ rows: Array.from({ length: 20_000 }, () => ({})), cause: failed({ cause: new CallError() }) }),
     'a request under another name': () => failed({ req: call.request, res: call.response }),
@@ -251,6 +252,20 @@ describe('The code of an error', () => {
     const [err] = (await run(() => Promise.reject(new InvalidError('name')))).errors;
     expect(inspect(err)).toBe('Invalid: name');
   });
+
+  it('still prints its private fields for the console, unless they hold a call', async () => {
+    class DeclinedError extends PartnerError {
+      readonly #status = 402;
+
+      [inspect.custom]() {
+        return `Declined: ${this.#status}`;
+      }
+    }
+    const [declined] = (await run(() => Promise.reject(new DeclinedError()))).errors;
+    const [ofCall] = (await run(() => Promise.reject(new PrivateError()))).errors;
+    expect(inspect(declined)).toBe('Declined: 402');
+    expect(inspect(ofCall)).not.toContain(token);
+  });
 });
 
 it('The log of an error with much data has the start of the data, and the small fields', async () => {
@@ -274,7 +289,43 @@ it('The log has the small fields of an object of a class with much data, unless 
   }
   const error = failed({ report: new Report(), secret: new SecretReport() });
   const [err] = (await run(() => Promise.reject(error))).errors;
-  expect(err).toMatchObject({ report: { file: 'orders.csv' }, secret: '[left out]' });
+  const { report, secret } = JSON.parse(JSON.stringify(err));
+  expect([report.file, report.rows.at(-1), secret]).toEqual(['orders.csv', '[left out]', {}]);
+});
+
+it('The log has an object of a class that leads to a getter or a toJSON, as its class shows it', async () => {
+  class DriverError extends Error {
+    get reason() {
+      return this.message;
+    }
+  }
+  class Server extends Outcome {
+    readonly #name = 'db-1';
+
+    toJSON() {
+      return { name: this.#name, reason: this.failure.message };
+    }
+  }
+  class Account extends Outcome {
+    readonly #name = 'Ann';
+    readonly card = '4111';
+
+    [inspect.custom]() {
+      return this.#name;
+    }
+  }
+  const failure = new DriverError('Refused.');
+  const error = failed({ server: new Server(failure), account: new Account(failure) });
+  const [err] = (await run(() => Promise.reject(error))).errors;
+  expect(JSON.parse(JSON.stringify(err)).server).toEqual({ name: 'db-1', reason: 'Refused.' });
+  expect(inspect(err)).toMatch(/server: Server \{\s+failure: .*Refused/);
+  expect(inspect(err)).toMatch(/account: Ann\s/);
+});
+
+it('The log has the small fields beside thousands of errors', async () => {
+  const all = new AggregateError(Array.from({ length: 6_000 }, () => failed()));
+  const [err] = (await run(() => Promise.reject(Object.assign(all, { batch: { id: 7 } })))).errors;
+  expect((err as { batch: unknown }).batch).toEqual({ id: 7 });
 });
 
 it.each([
