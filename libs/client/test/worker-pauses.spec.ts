@@ -110,6 +110,26 @@ describe('A handler that throws a PauseLimitKeyError', () => {
     expect((await pauses()).map(({ reason }) => reason)).toEqual(state === 'ENQUEUED 0' ? ['HTTP 429'] : []);
   });
 
+  it('reports the wrapping error if the task has no key or the pause is refused', async () => {
+    const refusal = { ...problem, code: 'conflict', status: 409, title: 'Conflict', detail: 'No.' };
+    const { memory, start, enqueue } = setUp({
+      queue: { maxAttempts: 2 },
+      onPause: () => Response.json(refusal, { status: 409 }),
+    });
+    await enqueue([1], { limitKey: null });
+    await enqueue([2]);
+    await start(() => Promise.reject(new TypeError('Order 7 was not sent.', { cause })));
+    await memory.drain();
+
+    const scheduledAt = new Date(memory.now.getTime() + hourMs).toISOString();
+    const failed = {
+      attempt: 1,
+      scheduledAt,
+      error: { type: 'TypeError', message: 'Order 7 was not sent.' },
+    };
+    expect(memory.tasks()).toMatchObject([failed, failed]);
+  });
+
   it('starts no prefetched task of the key, and gives those tasks back only after the pause', async () => {
     const [answer, other] = [signal(), signal()];
     const { memory, start, enqueue, states } = setUp({ onPause: () => answer.fired });

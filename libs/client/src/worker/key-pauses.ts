@@ -1,4 +1,4 @@
-import { fail, pauseOf, type Settlement } from './settlement.js';
+import { failWithoutPause, pauseOf, type Settlement } from './settlement.js';
 import type { WorkerEmitter } from './events.js';
 import type { HeldTask, HeldTasks } from './held-task.js';
 
@@ -30,7 +30,7 @@ export class KeyPauses {
     const { limitKey = null } = held.task;
     if (limitKey === null) {
       this.events.reportRefusedPause(held.task, 'no_limit_key', 'The task has no limitKey.');
-      return fail(pause);
+      return failWithoutPause(settlement, pause);
     }
     this.#asking.add(held);
     this.reservations.close(limitKey);

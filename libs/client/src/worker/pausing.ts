@@ -8,7 +8,7 @@ import type { PauseLimitKeyError } from './errors.js';
 import type { HeldTask } from './held-task.js';
 import type { KeyPauses } from './key-pauses.js';
 import { failInstead, keep, resend, type BatchParts } from './resending.js';
-import { fail, release } from './settlement.js';
+import { failWithoutPause, release } from './settlement.js';
 
 export interface PausingParts extends BatchParts {
   readonly keyPauses: KeyPauses;
@@ -56,7 +56,7 @@ const pauseKey = async (
       for (const { held } of others) keep(held, parts);
     } else {
       events.reportRefusedPause(task, error.code, `The response was ${error.status}: ${error.detail}`);
-      for (const { held, pause } of all) failInstead(held, fail(pause), parts);
+      for (const { held, pause } of all) failInstead(held, failWithoutPause(held.settlement, pause), parts);
     }
   }
 };

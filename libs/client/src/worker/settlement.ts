@@ -28,6 +28,8 @@ export type Settlement =
       readonly kind: 'release';
       /** Set while the task's limit key must be paused before the release (`key-pauses.ts`). */
       readonly pause?: PauseLimitKeyError;
+      /** What the handler threw to ask for the pause. */
+      readonly thrown?: unknown;
       readonly bytes: number;
     };
 
@@ -48,7 +50,7 @@ const itemBytes = 100;
 export const release: Settlement = { kind: 'release', bytes: itemBytes };
 
 /** Fails an attempt with a thrown value. */
-export const fail = (thrown: unknown): Settlement => {
+export const fail = (thrown: unknown): Extract<Settlement, { kind: 'fail' }> => {
   try {
     const failure = failureOf(thrown);
     const { message, stack = '' } = failure.error;
@@ -72,6 +74,12 @@ export const followUpCountOf = (settlement: Settlement | null): number =>
 
 export const pauseOf = (settlement: Settlement | null): PauseLimitKeyError | undefined =>
   settlement?.kind === 'release' ? settlement.pause : undefined;
+
+/** Fails an attempt whose key cannot be paused. An error that wraps the pause says more, so that error is reported. */
+export const failWithoutPause = (asking: Settlement | null, pause: PauseLimitKeyError): Settlement => {
+  const failed = fail(asking?.kind === 'release' ? asking.thrown : pause);
+  return { ...failed, failure: { ...failed.failure, retryAfterMs: pause.retryAfterMs } };
+};
 
 const maxWrappers = 16;
 
@@ -115,8 +123,9 @@ export const settlementOf = (ending: RunEnding, reason: Error | null): Settlemen
       ? fail(reason)
       : complete(value, followUps);
   }
-  const pause = ending.kind === 'threw' ? pauseIn(ending.thrown) : undefined;
-  if (pause !== undefined) return { kind: 'release', pause, bytes: itemBytes };
+  const thrown = ending.kind === 'threw' ? ending.thrown : undefined;
+  const pause = pauseIn(thrown);
+  if (pause !== undefined) return { kind: 'release', pause, thrown, bytes: itemBytes };
   if (!decidesRetry(ending)) {
     if (reason instanceof WorkerStoppedError) return release;
     if (reason instanceof HandlerTimeoutError) return fail(reason);
