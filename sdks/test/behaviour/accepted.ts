@@ -283,6 +283,22 @@ export const accepted: Record<string, readonly Entry[]> = {
       },
     },
   ],
+  'errors in node': [
+    {
+      build: '0.8.0',
+      reason: 'The log must not show the tokens of a call.',
+      outcomes: { 'error-of-call': 'COMPLETED "Error: Failed. | {status:503}", 2 attempts' },
+    },
+    {
+      build: 'tree',
+      reason: 'Whoever may read a task must not get a token or a password from its error.',
+      outcomes: {
+        'data-of-call':
+          'COMPLETED "NOT_AN_ERROR: {url:/orders,method:GET} | {name:NOT_AN_ERROR}", 2 attempts',
+        'url-with-password': 'COMPLETED "Error: No answer from mysql://app:***@db/shop. | {}", 2 attempts',
+      },
+    },
+  ],
   limits: [
     {
       build: '0.7.0',

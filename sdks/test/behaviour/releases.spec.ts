@@ -54,6 +54,7 @@ const subjects: Record<string, Observe> = {
       ],
     ]),
   ),
+  'errors in node': observeWorker({ language: 'node', file: 'behaviour/errors.mjs' }),
   limits: observeLimits,
   'single scopes': observeScopes,
   'responses sent back': observeEchoes,
