@@ -27,7 +27,7 @@ import { purgeWhile } from '../traffic/purges.js';
 import { pushEnvironment, PushTraffic } from '../traffic/push-traffic.js';
 import { Random } from '../random.js';
 import { goesOn, type Outage, type Stage, type StageContext, type StageResult } from '../stage.js';
-import { denseTraffic } from '../traffic/traffic-plan.js';
+import { crowdedTraffic, denseTraffic, type TrafficPlan } from '../traffic/traffic-plan.js';
 import { checkTraffic, Traffic } from '../traffic/traffic.js';
 
 /** The time from the start of a fault to the start of the next. */
@@ -150,6 +150,7 @@ interface FaultOptions {
   readonly installation?: InstallationOptions;
   /** The directory of the server's data. */
   readonly directory?: string;
+  readonly plan?: TrafficPlan;
 }
 
 /** Runs traffic with faults on an installation with its own database server, and checks the history. */
@@ -166,7 +167,7 @@ const runWithFaults = async (
   onClose(() => network.close());
   const installation = await open({ ...options.installation, rootUrl: network.url, withProxies: true });
   const target = { installation, server, network, random: random.fork() };
-  return await runTrafficWithFaults(target, faults, context);
+  return await runTrafficWithFaults(target, faults, context, options.plan);
 };
 
 /** The service responds to database failures with 503, so a 500 is a bug of the service. */
@@ -180,9 +181,10 @@ const runTrafficWithFaults = async <Of extends FaultTarget>(
   target: Of,
   faults: readonly Fault<Of>[],
   { deadlineMs, log }: Pick<StageContext, 'deadlineMs' | 'log'>,
+  plan = denseTraffic,
 ): Promise<StageResult> => {
   const { installation, random } = target;
-  const traffic = new Traffic(installation, random.fork(), denseTraffic);
+  const traffic = new Traffic(installation, random.fork(), plan);
   await traffic.prepare();
   let isOver = false;
   const injecting = injectAll(faults, target, deadlineMs).finally(() => (isOver = true));
@@ -198,10 +200,13 @@ const runTrafficWithFaults = async <Of extends FaultTarget>(
   return { ...checked, findings, outages, notes: traffic.notes };
 };
 
-const faultStage = (faults: readonly Fault[], of: Omit<Stage, 'run' | 'minOperations'>): Stage => ({
+const faultStage = (
+  faults: readonly Fault[],
+  { plan = denseTraffic, ...of }: Omit<Stage, 'run' | 'minOperations'> & Pick<FaultOptions, 'plan'>,
+): Stage => ({
   ...of,
   minOperations,
-  run: (context) => runWithFaults(context, faults),
+  run: (context) => runWithFaults(context, faults, { plan }),
 });
 
 /** The faults of every run. */
@@ -210,6 +215,7 @@ export const shortFaultsStage = faultStage([killedReplica, cutEitherSide, fewHan
   description:
     'A replica is killed, COMMITs are cut or lose their responses, clients hang up, the database is killed.',
   weight: 2,
+  plan: crowdedTraffic,
 });
 
 /** The limits of queues, measured from outside. */

@@ -65,6 +65,9 @@ export const denseTraffic: TrafficPlan = {
   hasBursts: true,
 };
 
+/** 64 clients for the same few threads, so that many calls wait for the locks of each thread. */
+export const crowdedTraffic: TrafficPlan = { ...denseTraffic, producers: 8, workers: 52, operators: 4 };
+
 /** Denser traffic on fewer threads, which shows a bug sooner. */
 export const controlTraffic: TrafficPlan = {
   ...denseTraffic,

@@ -2,18 +2,18 @@
 import type { Socket } from 'node:net';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { callerOf } from '@spool/test-bed/caller.js';
-import { expectConsistent, watchSingleFlight } from '@spool/test-bed/support/consistency.js';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { ReplicaGroup, type ReplicaProxy, startHaproxyBefore } from '@spool/test-bed/support/replicas.js';
 import { createTestDatabase, freshName, type TestDatabase } from '@spool/test-bed/support/spool.js';
-import { TaskCalls, withConflictRetries } from '@spool/test-bed/support/task-calls.js';
+import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { errorKindOf } from '../../src/database/database-error.js';
 import type { Database } from '../../src/database/database.js';
 import { leaseKeyOf } from '../../src/store/leases/leases.js';
 import { threadKeyOf } from '../../src/store/threads/threads.js';
 import { EventListener } from '../support/event-stream.js';
 import { openRaw, rawPost } from '../support/fuzz-requests.js';
-import { HotTraffic, LeaseLog, SteadyLoad } from '../support/traffic.js';
+import { SteadyLoad } from '../support/traffic.js';
 
 /** The value in docker/haproxy.cfg. */
 const drainDelayMs = 4_000;
@@ -40,81 +40,6 @@ afterAll(async () => {
   await proxy.close();
   await group.close();
   await testDatabase.drop();
-});
-
-const member = (leaseToken: string, startedAtMs: number, expiresAtMs: number) => ({
-  id: `1${leaseToken}`,
-  threadId: 'customer-42',
-  leaseToken,
-  startedAtMs,
-  expiresAtMs,
-});
-
-const longAgo = 1_000;
-const farAway = Number.MAX_SAFE_INTEGER;
-
-describe('The lease log', () => {
-  it('reports nothing when each lease begins after the previous one', () => {
-    const log = new LeaseLog();
-    log.noteTaken(member('1', longAgo, longAgo + 10));
-    log.noteTaken(member('2', longAgo + 10, farAway));
-    log.noteEnding('2');
-    log.noteTaken(member('3', Date.now(), farAway));
-    log.noteDeleting('13');
-    log.noteTaken(member('4', Date.now(), farAway));
-    expect(log.violations()).toEqual([]);
-  });
-
-  it('ends a lease at a deletion that precedes its report', () => {
-    const log = new LeaseLog();
-    log.noteDeleting('11');
-    log.noteTaken(member('1', Date.now(), farAway));
-    log.noteTaken(member('2', Date.now() + 1, farAway));
-    expect(log.violations()).toEqual([]);
-  });
-
-  it('reports two leases that overlap', () => {
-    const log = new LeaseLog();
-    log.noteTaken(member('1', longAgo, longAgo + 10));
-    log.noteTaken(member('2', longAgo + 9, farAway));
-    expect(log.violations()).toEqual([expect.stringContaining('token 2 began at 1009')]);
-  });
-
-  it('reports a token that is smaller than an earlier one', () => {
-    const log = new LeaseLog();
-    log.noteTaken(member('10', longAgo, longAgo + 10));
-    log.noteTaken(member('9', longAgo + 20, longAgo + 30));
-    expect(log.violations()).toHaveLength(1);
-  });
-
-  it('reports a repeated token', () => {
-    const log = new LeaseLog();
-    log.noteTaken(member('1', longAgo, longAgo + 10));
-    expect(() => log.noteTaken(member('1', longAgo + 20, farAway))).toThrow('was repeated');
-  });
-});
-
-describe('Three replicas', () => {
-  it('run a thread’s tasks one at a time, with growing tokens, under 64 concurrent clients', async () => {
-    const queue = freshName('queue');
-    await calls.putQueue(queue, { backoff: { type: 'fixed', initialMs: 0 } });
-    const threads = Array.from({ length: 6 }, () => freshName('thread'));
-    const replicas = group.calls.map(({ call }) => new TaskCalls(withConflictRetries(call)));
-    const traffic = new HotTraffic(replicas, queue, threads);
-    const stopWatching = watchSingleFlight(database);
-    const { looks, mostInProgress, violations } = await traffic
-      .run(64)
-      .then(() => traffic.drain())
-      .finally(stopWatching)
-      .then(stopWatching);
-
-    expect(violations).toEqual([]);
-    expect(traffic.leases.violations()).toEqual([]);
-    expect(looks).toBeGreaterThan(50);
-    expect(mostInProgress).toBeGreaterThan(1);
-    const { acceptedIds, deletedIds } = traffic;
-    await expectConsistent({ database }, { acceptedIds, deletedIds });
-  });
 });
 
 const insertLease = `
