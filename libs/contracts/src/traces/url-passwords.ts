@@ -9,10 +9,11 @@ const credentials = /(:\\?\/\\?\/[^\s/:"'?[]*:)([^\s/]+@)/g;
 /** A query, or the end of a quoted URL. An `@` behind it belongs to something else, such as a mail address. */
 const endOfHost = /\?[\w.-]{1,40}=|\\?["'][,:)\]}]/;
 /**
- * What only looks like a user and a password: a port before a named setting or an escaped line break, and a Windows
- * drive.
+ * What only looks like a user and a password: a Windows drive, and a port before a named setting, an escaped line
+ * break, or a character that cannot stand there in a URL. Chinese and Japanese texts have no blank after a URL.
  */
-const lookalike = /^:\/\/(?:[^:]*:\d{1,5}(?:[;,][a-z][\w.-]{0,40}=|\\[nr])|[A-Z]:\\)/i;
+const lookalike =
+  /^:\/\/(?:[^:]*:\d{1,5}(?:[;,][a-z][\w.-]{0,40}=|\\[nr])|[^:]*:\d{2,5}[|>\]\u3000-\uffef]|[A-Z]:\\)/i;
 
 /** Replaces the password of each `scheme://user:password@host` with `***`. */
 export const withoutUrlPasswords = (text: string): string =>

@@ -42,6 +42,7 @@ describe('An error that a worker reports', () => {
   it.each([
     ['mysql://app:s3cret@db:3306/shop', 'mysql://app:***@db:3306/shop'],
     ['mysql://app:12;s3cret@db', 'mysql://app:***@db'],
+    ['mysql://app:1|s3c]ret@db', 'mysql://app:***@db'],
     ['redis://:s3cret@cache', 'redis://:***@cache'],
     ['amqp://app:s3@c:r#e?t@broker', 'amqp://app:***@broker'],
     ['smtp://ann@example.com:1234@mail', 'smtp://ann@example.com:***@mail'],
@@ -66,6 +67,10 @@ describe('An error that a worker reports', () => {
     'ssh://git@host:22',
     'jdbc:sqlserver://db:1433;databaseName=shop;user=app@server',
     'Request(url=http://host:8080,user=a@b.c)',
+    'HttpDestination[http://host:8080]@6d06d69c,queue=1024',
+    'http://host:8080|a@b.c',
+    '<http://host:8080>,<a@b.c>',
+    '请求http://host:8080失败，请联系a@b.c',
     'docker://nginx:1.25@sha256:ab12',
     String.raw`file://C:\app\node_modules\@shop\mail.js`,
     String.raw`"GET http://host:8080\nfrom:a@b.c"`,
