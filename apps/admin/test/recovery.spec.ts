@@ -256,8 +256,7 @@ describe('the recovery from a bad deploy', () => {
     await calls.fail([await take()], { error: errors.crm, retryable: false });
     await expectShown(page.getByText('1 task is still dead.'));
     await expectShown(page.getByText('1 similar task is still dead, and holds 1 thread.'));
-    await page.getByRole('button', { name: 'Preview the restart of all 2 tasks' }).click();
-    await page.getByRole('button', { name: 'Restart 2 tasks' }).click();
+    await page.getByRole('button', { name: 'Restart all 2 tasks' }).click();
     await calls.complete([await take(), await take()]);
     await expectText(page, 'All have finished: 2 completed.');
 

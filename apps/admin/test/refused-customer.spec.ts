@@ -42,7 +42,7 @@ it('The console says which customer waits, for how long and why', async () => {
   await expectShown(page.getByTitle('Ready, but its limit key is paused.'));
 });
 
-it('A finished restart offers its own dead tasks and the similar ones with one button', async () => {
+it('A finished restart offers its own dead tasks and the similar ones with one button, at its rate', async () => {
   const queue = await calls.makeQueue({ onDeath: 'hold' });
   const die = (type: string, ...threadIds: string[]) =>
     makeDead(
@@ -52,7 +52,11 @@ it('A finished restart offers its own dead tasks and the similar ones with one b
       { error: { type, message: 'broken' } },
     );
   await die('Mail', 'a', 'b', 'c');
-  const { id } = await stage.client.operations.create({ action: 'restart', filter: { queue } });
+  const { id } = await stage.client.operations.create({
+    action: 'restart',
+    filter: { queue },
+    ratePerSecond: 7,
+  });
   const take = () => calls.takeOne(queue, { waitMs: 20_000 });
   await calls.fail([await take(), await take(), await take()], {
     error: { type: 'Mail', message: 'broken' },
@@ -61,14 +65,16 @@ it('A finished restart offers its own dead tasks and the similar ones with one b
   await die('Price', 'd', 'e');
   await stage.client.overrides.pause(queue, 'globex');
 
-  const page = await stage.open(`/operations/${id}`);
+  const page = await stage.open(`/dlq/plan?action=restart&queue=${queue}`);
+  await expectText(page, `If a task has a key that is paused in ${queue} (globex), it would wait`);
+  await stage.open(`/operations/${id}`);
   await expectText(page, '3 tasks are still dead.');
   await expectText(page, '2 similar tasks are still dead, and hold 2 threads.');
   await expectCount(page.getByRole('button', { name: /^Restart \d/ }), 0);
-  await page.getByRole('button', { name: 'Preview the restart of all 5 tasks' }).click();
-  await expectText(page, `If a task has a key that is paused in ${queue} (globex), it would wait`);
-  await page.getByRole('button', { name: 'Restart 5 tasks' }).click();
+  await page.getByRole('button', { name: 'Restart all 5 tasks' }).click();
   for (let left = 5; left > 0; left -= 1) await calls.complete([await take()]);
   await expectText(page, '5 completed. No task of the same queue and error is dead.');
+  const next = await stage.client.operations.get(new URL(page.url()).pathname.replace('/operations/', ''));
+  expect(next).toMatchObject({ total: 5, ratePerSecond: 7 });
   expect(await calls.deadTasks({ queue })).toEqual([]);
 });

@@ -60,18 +60,6 @@ const allDeadIdsOf = (operation: OperationDetail): string[] | null => {
   return isWhole && deadIds.length > 0 && otherDead.count > 0 && ids.length <= limits.batchItems ? ids : null;
 };
 
-/** The two lists may have different errors, so the operator sees a preview first. */
-const RestartAll = ({ ids }: { readonly ids: readonly string[] }) => {
-  const navigate = useNavigate();
-  return (
-    <ActionButton
-      label={`Preview the restart of all ${formatCounted(ids.length, 'task')}`}
-      variant="filled"
-      onClick={() => void navigate({ to: '/dlq/plan', search: { action: 'restart', ids: ids.join(',') } })}
-    />
-  );
-};
-
 interface DeadListProps extends OperationProps {
   /** If set, one button stands for both lists. */
   readonly allIds: readonly string[] | null;
@@ -120,7 +108,13 @@ const OtherDead = ({ operation, allIds }: DeadListProps) => {
     <section className="other-dead" aria-label="Similar dead tasks">
       <div className="still-dead">
         <strong aria-live="polite">{describeOtherDead(otherDead)}</strong>
-        {allIds !== null && <RestartAll ids={allIds} />}
+        {allIds !== null && (
+          <RestartRest
+            operation={operation}
+            label={`Restart all ${formatCounted(allIds.length, 'task')}`}
+            ids={allIds}
+          />
+        )}
         {/* While this restart is stopped, its error may not be fixed, and a second restart would stop too. */}
         {allIds === null &&
           (ids.length === count && isFinished(operation) ? (
