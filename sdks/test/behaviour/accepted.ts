@@ -332,6 +332,20 @@ export const accepted: Record<string, readonly Entry[]> = {
       },
     },
   ],
+  backlogs: [
+    {
+      build: '0.7.0',
+      reason: 'Pauses for one key are new.',
+      outcomes: { 'paused key': 'other, then 0 1 2' },
+    },
+  ],
+  'stored errors': [
+    {
+      build: 'tree',
+      reason: 'Everybody who may read a task could read the password.',
+      outcomes: { password: 'No connection to mysql://app:***@db/shop' },
+    },
+  ],
   'single scopes': [
     {
       build: '0.6.0',

@@ -4,11 +4,13 @@ import { languages, setUpWorkers, valuesIn, type Program } from '../handler-valu
 import { buildTimeoutMs } from '../java/maven.js';
 import { tree, type Build } from '../support/builds.js';
 import { accepted } from './accepted.js';
+import { observeBacklogs } from './backlogs.js';
 import { compare, type Observation, type Outcomes } from './differences.js';
 import { observeLimits } from './limits.js';
 import { releases } from './releases.js';
 import { observeEchoes, observeScopes } from './requests.js';
 import { setUpServices, type Service } from './service.js';
+import { observeStoredErrors } from './stored-errors.js';
 
 type Observe = (service: Service, build: Build) => Promise<Outcomes>;
 
@@ -56,6 +58,8 @@ const subjects: Record<string, Observe> = {
   ),
   'errors in node': observeWorker({ language: 'node', file: 'behaviour/errors.mjs' }),
   limits: observeLimits,
+  backlogs: observeBacklogs,
+  'stored errors': observeStoredErrors,
   'single scopes': observeScopes,
   'responses sent back': observeEchoes,
 };
