@@ -42,7 +42,7 @@ const sendAll = async (sql: Sql): Promise<void> => {
   renewLease(sql, channel, 1_000);
   settleMessage(sql, channel, { delivered: true, error: null }, 0);
   storeWorking(sql, channel.name);
-  await findFirstDue(sql, 1, indexStart);
+  for (const type of [undefined, null, 'mail']) await findFirstDue(sql, { queueId: 1, type }, indexStart);
   await findQueuesWithLanes(sql, [1, 2]);
   await reportSlowQueues(sql, new Map([[1, { readMs: 5 }]]));
   storeMissingCommit(sql, commit, nowMs);

@@ -5,7 +5,7 @@ import { pauseFactor } from '../../shared/time.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { findFirstDue } from '../../store/bookmarks/bookmarked-reads.js';
-import { type Bookmark, indexStart } from '../../store/claim/ready-index.js';
+import { type Bookmark, indexStart, type ReadyStep } from '../../store/claim/ready-index.js';
 
 const intervalMs = 100;
 /**
@@ -20,6 +20,10 @@ const shortestSweepPauseMs = 1_000;
  * that starts late must finish in time to find a skipped task within `maxDelayMs`.
  */
 const reserveMs = 1_000;
+/** A due task of this age holds its queue's bookmark back. A type's bookmark is dropped after this long without use. */
+const staleMs = 5_000;
+
+type Range = Pick<ReadyStep, 'queueId' | 'type'>;
 
 /** When the next reads of a queue are due, by `performance.now()`. */
 interface Pace {
@@ -46,23 +50,31 @@ export class MoveBookmarks implements Job {
 
   async run(): Promise<void> {
     for (const [queueId, bookmark] of this.transactions.bookmarks.byQueue) {
-      const pace = this.paces.get(bookmark) ?? { sweepAtMs: 0, lookAtMs: 0, lookPauseMs: 0 };
-      this.paces.set(bookmark, pace);
-      if (performance.now() >= pace.sweepAtMs) await this.sweep(queueId, bookmark, pace);
-      if (performance.now() >= pace.lookAtMs) await this.look(queueId, bookmark, pace);
+      await this.move({ queueId }, bookmark);
+      for (const [type, ofType] of bookmark.byType)
+        if (performance.now() - ofType.usedAtMs > staleMs) bookmark.byType.delete(type);
+        else await this.move({ queueId, type }, ofType);
     }
   }
 
-  private async sweep(queueId: number, bookmark: QueueBookmark, pace: Pace): Promise<void> {
+  private async move(range: Range, bookmark: QueueBookmark): Promise<void> {
+    const pace = this.paces.get(bookmark) ?? { sweepAtMs: 0, lookAtMs: 0, lookPauseMs: 0 };
+    this.paces.set(bookmark, pace);
+    if (performance.now() >= pace.sweepAtMs) await this.sweep(range, bookmark, pace);
+    if (performance.now() >= pace.lookAtMs) await this.look(range, bookmark, pace);
+  }
+
+  private async sweep(range: Range, bookmark: QueueBookmark, pace: Pace): Promise<void> {
     const startedAtMs = performance.now();
-    const { result, tookMs } = await this.read(queueId, indexStart);
+    const { result, tookMs } = await this.read(range, indexStart);
     bookmark.swept(result, startedAtMs);
     const pauseMs = Math.min(pauseFactor * tookMs, maxDelayMs - reserveMs - 2 * tookMs);
     pace.sweepAtMs = startedAtMs + Math.max(shortestSweepPauseMs, pauseMs);
   }
 
-  private async look(queueId: number, bookmark: QueueBookmark, pace: Pace): Promise<void> {
-    const { result, tookMs, nowMs } = await this.read(queueId, bookmark.at(performance.now()));
+  private async look(range: Range, bookmark: QueueBookmark, pace: Pace): Promise<void> {
+    const { result, tookMs, nowMs } = await this.read(range, bookmark.at(performance.now()));
+    bookmark.isHeldBack = result.some((atMs) => atMs < nowMs - staleMs);
     const isSlow = tookMs >= slowLookMs;
     if (isSlow) bookmark.moveUp(result, nowMs);
     else bookmark.stay();
@@ -70,7 +82,7 @@ export class MoveBookmarks implements Job {
     pace.lookAtMs = performance.now() + pace.lookPauseMs;
   }
 
-  private read(queueId: number, from: Bookmark): ReturnType<typeof findFirstDue> {
-    return this.database.readInTransaction((sql) => findFirstDue(sql, queueId, from));
+  private read(range: Range, from: Bookmark): ReturnType<typeof findFirstDue> {
+    return this.database.readInTransaction((sql) => findFirstDue(sql, range, from));
   }
 }

@@ -19,18 +19,20 @@ import {
   type PositionRow,
   priorities,
   type QueueWait,
+  type ReadyStep,
   readWaits,
   stoppedAtEnds,
   waitOf,
   type WaitRow,
 } from '../claim/ready-index.js';
+import { typeCondition } from '../claim/ready-steps.js';
 import { revisionColumn } from '../queues/queues.js';
 import { selectEach } from '../sql/statements.js';
 import { type Timed, timed } from './timed-reads.js';
 
-const selectFirstDue = `
-  (SELECT ready_priority, ready_at FROM tasks t FORCE INDEX (tasks_ready) ${ofPriority}
-    AND t.ready_at >= ? AND t.ready_at <= NOW(3) ORDER BY t.ready_at, t.id LIMIT 1)`;
+const selectFirstDue = (index: string, isOfType = ''): string => `
+  (SELECT ready_priority, ready_at FROM tasks t FORCE INDEX (${index}) ${ofPriority}
+    AND t.ready_at >= ? AND t.ready_at <= NOW(3) ${isOfType} ORDER BY t.ready_at, t.id LIMIT 1)`;
 const timedEntries = 10;
 const selectWaitAtBookmark = `
   SELECT q.id AS queue_id, TIMESTAMPDIFF(MICROSECOND, NOW(3), (
@@ -58,10 +60,19 @@ export const timeReadFromStart = async (sql: Sql, queueId: number): Promise<Read
 };
 
 /** For each priority, the time of the first due task at or after a bookmark. Infinity if there is no such task. */
-export const findFirstDue = async (sql: Sql, queueId: number, from: Bookmark): Promise<Timed<number[]>> => {
-  const parameters = from.map((atMs, priority) => [queueId, priority, new Date(atMs)]);
-  const { result: rows, ...times } = await stoppedAtEnds(sql, { queueId }, () =>
-    timed(sql, () => selectEach<Omit<PositionRow, 'id'>>(sql, selectFirstDue, parameters)),
+export const findFirstDue = async (
+  sql: Sql,
+  range: Pick<ReadyStep, 'queueId' | 'type'>,
+  from: Bookmark,
+): Promise<Timed<number[]>> => {
+  const [isOfType, ...types] = range.type === undefined ? [] : typeCondition([range.type]);
+  const select =
+    isOfType === undefined
+      ? selectFirstDue('tasks_ready')
+      : selectFirstDue('tasks_by_type', `AND ${isOfType}`);
+  const parameters = from.map((atMs, priority) => [range.queueId, priority, new Date(atMs), ...types]);
+  const { result: rows, ...times } = await stoppedAtEnds(sql, range, () =>
+    timed(sql, () => selectEach<Omit<PositionRow, 'id'>>(sql, select, parameters)),
   );
   const firstMs = new Map(rows.map((row) => [row.ready_priority, row.ready_at.getTime()]));
   return { result: priorities.map((priority) => firstMs.get(priority) ?? Infinity), ...times };

@@ -28,10 +28,14 @@ const earlierOf = (left: Bookmark, right: Bookmark | undefined): Bookmark =>
 const nothing: Bookmark = indexStart.map(() => Infinity);
 
 /**
- * The bookmark of one queue on this replica. The times in a bookmark are by the database's clock. All other times are
- * from `performance.now()`.
+ * The bookmark of one queue on this replica, or of one type in a queue. The times in a bookmark are by the database's
+ * clock. All other times are from `performance.now()`.
  */
 export class QueueBookmark {
+  /** Whether an old task keeps this bookmark from moving up. Only then do the queue's types get their own bookmarks. */
+  isHeldBack = false;
+  readonly byType = new Map<string | null, QueueBookmark>();
+  usedAtMs = 0;
   private place = indexStart;
   /**
    * The earliest times passed to `notice` since the last call of `moveUp` or `stay`. A read in progress may have missed
@@ -76,6 +80,8 @@ export class QueueBookmark {
 }
 
 const maxUsedQueues = 10_000;
+/** Each bookmark costs periodic reads, so further types share the bookmark of their queue. */
+const maxTypes = 20;
 
 /** This replica's bookmarks. A queue has a bookmark only if reading from the start of its index is slow. */
 export class Bookmarks {
@@ -105,10 +111,26 @@ export class Bookmarks {
     return earlierOf(place, uncommitted?.earliestIn(queueId));
   }
 
+  /** Moves `from`, a result of {@link of}, past the deleted entries of one type behind a backlog of other types. */
+  ofType(queueId: number, type: string | null, from: Bookmark, uncommitted?: ReadyNotices): Bookmark {
+    const ofQueue = this.byQueue.get(queueId);
+    if (ofQueue?.isHeldBack !== true) return from;
+    const bookmark = ofQueue.byType.get(type) ?? new QueueBookmark();
+    if (ofQueue.byType.size < maxTypes) ofQueue.byType.set(type, bookmark);
+    bookmark.usedAtMs = performance.now();
+    const place = earlierOf(bookmark.at(bookmark.usedAtMs), uncommitted?.earliestIn(queueId));
+    return from.map((atMs, priority) => Math.max(atMs, place[priority] ?? 0));
+  }
+
   /** Notes the tasks that a committed transaction has made eligible. */
   notice(ready: ReadyNotices): void {
     if (!this.isPurgeBehind) return;
-    for (const queueId of ready.queueIds) this.byQueue.get(queueId)?.notice(ready.earliestIn(queueId));
+    for (const queueId of ready.queueIds) {
+      const ofQueue = this.byQueue.get(queueId);
+      if (ofQueue === undefined) continue;
+      const earliestMs = ready.earliestIn(queueId);
+      for (const bookmark of [ofQueue, ...ofQueue.byType.values()]) bookmark.notice(earliestMs);
+    }
   }
 
   noteUse(queueId: number, spentMs: number): void {

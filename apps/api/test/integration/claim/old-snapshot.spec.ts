@@ -139,6 +139,31 @@ describe('Two replicas with bookmarks', () => {
     expect(idsOf(await waiting)).toEqual(idsOf(tasks));
   });
 
+  it.each(['mail', null])('move the bookmark of the type %s past a backlog, and back', async (type) => {
+    const queue = await bookmarkedQueue();
+    const queueId = await idOfQueue(spool.database, queue);
+    const { bookmarks } = transactionsOf(spool);
+    const [request, task] = [{ types: [type] }, { type: type ?? undefined }];
+    await here.enqueueBatch(queue, repeat(200, { type: 'report', scheduledAt: at(hourMs) }));
+    const ofType = await eventually('a bookmark of the type', async () => {
+      expect(await here.dequeue(queue, request)).toEqual([]);
+      return bookmarks.byQueue.get(queueId).byType.get(type) ?? null;
+    });
+    await until('a sweep', async () => ofType.at(performance.now()) !== indexStart);
+    for (const [replica, waitMs] of [
+      [here, 0],
+      [elsewhere, 20_000],
+    ]) {
+      ofType.stay();
+      ofType.moveUp(none, Date.now());
+      expect(Math.min(...bookmarks.ofType(queueId, type, indexStart))).toBeGreaterThan(
+        Date.now() - hourMs / 2,
+      );
+      const { id } = await replica.enqueue(queue, { scheduledAt: at(hourMs), ...task });
+      expect(idsOf(await here.dequeue(queue, { waitMs, ...request }))).toEqual([id]);
+    }
+  });
+
   it('keep the order of a thread through a retry, a hold and an arrival at the other replica', async () => {
     const queue = await bookmarkedQueue({ retryOrder: 'block', backoff: noBackoff });
     const threadId = freshName('thread');
