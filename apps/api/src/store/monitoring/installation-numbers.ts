@@ -227,12 +227,17 @@ const withOverrides = async (
   sql: Sql,
   numbers: QueueNumbers,
   queue: QueueRecord | undefined,
-  watch: RoomWatch,
+  { watch, needsWaits }: { readonly watch: RoomWatch; readonly needsWaits: boolean },
 ): Promise<QueueNumbers> => {
   const { tasks, workers } = numbers;
   if (queue === undefined || queue.overridden === 'none' || tasks.ready === 0) return numbers;
   const hasWorkers = workers + tasks.in_progress > 0;
-  const overridden = await readOverriddenTasks(sql, queue, { ready: tasks.ready, hasWorkers }, watch);
+  const overridden = await readOverriddenTasks(
+    sql,
+    queue,
+    { ready: tasks.ready, hasWorkers, needsWaits },
+    watch,
+  );
   const { ignored, keysWithRoom, othersSinceMs, unhandled } = overridden;
   if (ignored + keysWithRoom.size === 0) return { ...numbers, overridden };
   const others = tasks.ready - ignored;
@@ -249,10 +254,14 @@ const withOverrides = async (
   };
 };
 
-/** Reads the installation's metrics. Each statement reads a bounded number of rows per queue. */
+/**
+ * Reads the installation's metrics. Each statement reads a bounded number of rows per queue. `needsWaits` also reads the
+ * exact waits of paused keys, which are costly and which only problems show.
+ */
 export const readInstallationNumbers = async (
   sql: Sql,
   watch = new RoomWatch(),
+  { needsWaits = false } = {},
 ): Promise<InstallationNumbers> => {
   const queues = await sql.rows<{ id: number; name: string; paused: number; is_limited: number | string }>(
     selectQueues,
@@ -290,7 +299,7 @@ export const readInstallationNumbers = async (
     };
   });
   const split = await Promise.all(
-    numbers.map((queue) => withOverrides(sql, queue, limited.get(queue.id), watch)),
+    numbers.map((queue) => withOverrides(sql, queue, limited.get(queue.id), { watch, needsWaits })),
   );
   watch.keepOnly(new Set(split.flatMap(({ id, overridden }) => (overridden === undefined ? [] : id))));
   return {

@@ -286,7 +286,11 @@ const readingOf = ({ usage, rows }: LimitedKey, isAskedFor: (row: WaitRow) => bo
 export const readOverriddenTasks = async (
   sql: Sql,
   queue: QueueRecord,
-  { ready, hasWorkers }: { readonly ready: number; readonly hasWorkers: boolean },
+  {
+    ready,
+    hasWorkers,
+    needsWaits,
+  }: { readonly ready: number; readonly hasWorkers: boolean; readonly needsWaits: boolean },
   watch: RoomWatch,
 ): Promise<OverriddenTasks> => {
   const restricted = await readRestricted(sql, queue, ready);
@@ -316,7 +320,7 @@ export const readOverriddenTasks = async (
   return {
     count: withinReady(count),
     ignored: withinReady(ignored),
-    sinceMsByKey: await readWaitStarts(sql, queue.id, restricted),
+    sinceMsByKey: needsWaits ? await readWaitStarts(sql, queue.id, restricted) : sinceMsByKey,
     keysWithRoom: rooms,
     othersSinceMs,
     unhandled,

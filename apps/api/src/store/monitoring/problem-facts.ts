@@ -202,7 +202,7 @@ const readQueueFacts = async (
   expected: Expectations,
   { nowMs, watch }: { readonly nowMs: number; readonly watch: RoomWatch | undefined },
 ): Promise<QueueFacts[]> => {
-  const { queues: numbers } = await readInstallationNumbers(sql, watch);
+  const { queues: numbers } = await readInstallationNumbers(sql, watch, { needsWaits: true });
   const ids = numbers.map(({ id }) => id);
   const flows = await readFlows(sql, ids, nowMs);
   const dead = await readDead(

@@ -79,6 +79,18 @@ describe('A queue without overrides', () => {
 });
 
 describe('A paused key', () => {
+  it('has the front of its lane read for problems, but not for metrics', async () => {
+    const queue = await here.makeQueue();
+    await enqueueOld(queue, 2, { limitKey: 'a' });
+    await change(queue, 'pause');
+    await here.dequeue(queue);
+    const count = countStatements(database(), /the first tasks of a lane/);
+    await numbersOf(queue);
+    expect(count()).toBe(0);
+    await problemsOf(queue);
+    expect(count()).toBeGreaterThan(0);
+  });
+
   it('is only a note without workers, and hides no task behind its backlog', async () => {
     const queue = await here.makeQueue();
     await enqueueOld(queue, 1_200, { limitKey: 'a' });
