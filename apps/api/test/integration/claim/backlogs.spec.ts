@@ -228,3 +228,16 @@ describe('A backlog of refused tasks', () => {
     expect(idsOf(await here.dequeue(queue))).toEqual([id]);
   }, 180_000);
 });
+
+describe('A search in the lane of a key', () => {
+  it.each([2, 10])('passes a few tasks of other types with one statement, for %i types', async (count) => {
+    const queue = await here.makeQueue();
+    const tasks = [...repeat(5, { type: 'other', limitKey: 'a' }), { type: 'type-1', limitKey: 'a' }];
+    const { id } = (await here.enqueueBatch(queue, tasks)).at(-1);
+    await pause(queue, 'a');
+    await here.dequeue(queue);
+    const request = await searchOf(queue, 1, { types: new TypeFilter(typesOf(count)) });
+    const statements = countStatements(spool.database, /tasks_by_type/);
+    expect([(await search({ ...request, lane: 'a' })).ids, statements()]).toEqual([[id], 0]);
+  });
+});
