@@ -53,15 +53,24 @@ export class MoveBookmarks implements Job {
       await this.move({ queueId }, bookmark);
       for (const [type, ofType] of bookmark.byType)
         if (performance.now() - ofType.usedAtMs > staleMs) bookmark.byType.delete(type);
-        else await this.move({ queueId, type }, ofType);
+        else await this.move({ queueId, type }, ofType, bookmark);
     }
   }
 
-  private async move(range: Range, bookmark: QueueBookmark): Promise<void> {
+  private async move(range: Range, bookmark: QueueBookmark, ofQueue?: QueueBookmark): Promise<void> {
     const pace = this.paces.get(bookmark) ?? { sweepAtMs: 0, lookAtMs: 0, lookPauseMs: 0 };
     this.paces.set(bookmark, pace);
-    if (performance.now() >= pace.sweepAtMs) await this.sweep(range, bookmark, pace);
-    if (performance.now() >= pace.lookAtMs) await this.look(range, bookmark, pace);
+    const startedAtMs = performance.now();
+    if (startedAtMs >= pace.sweepAtMs) await this.sweep(range, bookmark, pace);
+    if (performance.now() < pace.lookAtMs) return;
+    await this.look(range, bookmark, pace);
+    const nowMs = performance.now();
+    const isAhead = (atMs: number, priority: number): boolean =>
+      atMs > (ofQueue?.heldAtMs?.[priority] ?? Infinity) + staleMs;
+    if (ofQueue === undefined || bookmark.at(nowMs).some(isAhead)) return;
+    // A type's bookmark that does not get ahead of the backlog gains nothing, so its reads rest.
+    pace.lookAtMs = nowMs + Math.max(staleMs, pauseFactor * (nowMs - startedAtMs));
+    pace.sweepAtMs = pace.lookAtMs;
   }
 
   private async sweep(range: Range, bookmark: QueueBookmark, pace: Pace): Promise<void> {
@@ -74,7 +83,7 @@ export class MoveBookmarks implements Job {
 
   private async look(range: Range, bookmark: QueueBookmark, pace: Pace): Promise<void> {
     const { result, tookMs, nowMs } = await this.read(range, bookmark.at(performance.now()));
-    bookmark.isHeldBack = result.some((atMs) => atMs < nowMs - staleMs);
+    bookmark.heldAtMs = result.some((atMs) => atMs < nowMs - staleMs) ? result : undefined;
     const isSlow = tookMs >= slowLookMs;
     if (isSlow) bookmark.moveUp(result, nowMs);
     else bookmark.stay();

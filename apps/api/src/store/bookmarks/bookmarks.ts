@@ -32,8 +32,8 @@ const nothing: Bookmark = indexStart.map(() => Infinity);
  * clock. All other times are from `performance.now()`.
  */
 export class QueueBookmark {
-  /** Whether an old task keeps this bookmark from moving up. Only then do the queue's types get their own bookmarks. */
-  isHeldBack = false;
+  /** The first due tasks, if an old task keeps the bookmark from moving up. Only then do types get their own bookmarks. */
+  heldAtMs: Bookmark | undefined;
   readonly byType = new Map<string | null, QueueBookmark>();
   usedAtMs = 0;
   private place = indexStart;
@@ -114,7 +114,7 @@ export class Bookmarks {
   /** Moves `from`, a result of {@link of}, past the deleted entries of one type behind a backlog of other types. */
   ofType(queueId: number, type: string | null, from: Bookmark, uncommitted?: ReadyNotices): Bookmark {
     const ofQueue = this.byQueue.get(queueId);
-    if (ofQueue?.isHeldBack !== true) return from;
+    if (ofQueue?.heldAtMs === undefined) return from;
     const bookmark = ofQueue.byType.get(type) ?? new QueueBookmark();
     if (ofQueue.byType.size < maxTypes) ofQueue.byType.set(type, bookmark);
     bookmark.usedAtMs = performance.now();

@@ -149,11 +149,11 @@ describe('Two replicas with bookmarks', () => {
       expect(await here.dequeue(queue, request)).toEqual([]);
       return bookmarks.byQueue.get(queueId).byType.get(type) ?? null;
     });
-    await until('a sweep', async () => ofType.at(performance.now()) !== indexStart);
     for (const [replica, waitMs] of [
       [here, 0],
       [elsewhere, 20_000],
     ]) {
+      ofType.swept(none, performance.now());
       ofType.stay();
       ofType.moveUp(none, Date.now());
       expect(Math.min(...bookmarks.ofType(queueId, type, indexStart))).toBeGreaterThan(
