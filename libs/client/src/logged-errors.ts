@@ -236,7 +236,8 @@ const shield = (copy: object, original: object, copies: Copies, leadsToHttp: boo
       if (ofCopy !== undefined) return ofCopy;
       const ofOriginal = leadsToHttp ? undefined : withoutHttpFields(answerOf(original), copies);
       // A text cannot be filtered, and private fields may hold a call. The copy as an answer means "as usual".
-      const showsCall = typeof ofOriginal === 'string' && /header|authorization|cookie/i.test(ofOriginal);
+      const showsCall =
+        typeof ofOriginal === 'string' && /header|\bauth\b|authorization|cookie/i.test(ofOriginal);
       return (showsCall ? undefined : ofOriginal) ?? (isError(copy) ? copy : leftOut);
     });
   }

@@ -265,6 +265,15 @@ describe('The code of an error', () => {
     const [ofCall] = (await run(() => Promise.reject(new PrivateError()))).errors;
     expect(inspect(declined)).toBe('Declined: 402');
     expect(inspect(ofCall)).not.toContain(token);
+    class LoginError extends PartnerError {
+      readonly #config = { auth: { password: token } };
+
+      [inspect.custom]() {
+        return JSON.stringify(this.#config);
+      }
+    }
+    const [ofLogin] = (await run(() => Promise.reject(new LoginError()))).errors;
+    expect(inspect(ofLogin)).not.toContain(token);
   });
 });
 
