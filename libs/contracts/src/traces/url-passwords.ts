@@ -8,18 +8,20 @@ import { parseTrace } from './parse-trace.js';
 const credentials = /(:\\?\/\\?\/[^\s/:"'?[]*:)([^\s/]+@)/g;
 /** A query, or the end of a quoted URL. An `@` behind it belongs to something else, such as a mail address. */
 const endOfHost = /\?[\w.-]{1,40}=|\\?["'][,:)\]}]/;
+/** What only looks like a user and a password: a Windows drive, and a port before a setting or an escaped line break. */
+const lookalike = /^:\/\/(?:[^:]*:\d{1,5}(?:[;,][a-z][\w.-]{0,40}=|\\[nr])|[A-Z]:\\)/i;
 /**
- * What only looks like a user and a password: a Windows drive, and a port before a named setting, an escaped line
- * break, or a character that cannot stand there in a URL. Chinese and Japanese texts have no blank after a URL.
+ * A port before a character that cannot stand there in a URL. Chinese and Japanese texts have no blank after a URL.
+ * Only HTTP counts, because people put such characters into the passwords of databases.
  */
-const lookalike =
-  /^:\/\/(?:[^:]*:\d{1,5}(?:[;,][a-z][\w.-]{0,40}=|\\[nr])|[^:]*:\d{2,5}[|>\]\u3000-\uffef]|[A-Z]:\\)/i;
+const endedHttpUrl = /https?:\/\/[^:]+:\d{2,5}[|>\]\u3000-\uffef]/i;
 
 /** Replaces the password of each `scheme://user:password@host` with `***`. */
 export const withoutUrlPasswords = (text: string): string =>
   text.replaceAll(credentials, (whole, start: string, rest: string, at: number) => {
     // An image has the form `docker://name:tag@sha256:digest`.
     if (lookalike.test(whole) || text.startsWith('sha256:', at + whole.length)) return whole;
+    if (endedHttpUrl.test(text.slice(Math.max(0, at - 'https'.length), at + whole.length))) return whole;
     const port = /^\d{1,5}/.exec(rest)?.[0];
     if (port !== undefined && rest.search(endOfHost) === port.length) return whole;
     const firstAt = rest.indexOf('@');

@@ -42,7 +42,9 @@ describe('An error that a worker reports', () => {
   it.each([
     ['mysql://app:s3cret@db:3306/shop', 'mysql://app:***@db:3306/shop'],
     ['mysql://app:12;s3cret@db', 'mysql://app:***@db'],
-    ['mysql://app:1|s3c]ret@db', 'mysql://app:***@db'],
+    ['mysql://app:42|s3c]ret@db', 'mysql://app:***@db'],
+    ['redis://:2024]abc@db', 'redis://:***@db'],
+    ['postgres://app:123密码@db', 'postgres://app:***@db'],
     ['redis://:s3cret@cache', 'redis://:***@cache'],
     ['amqp://app:s3@c:r#e?t@broker', 'amqp://app:***@broker'],
     ['smtp://ann@example.com:1234@mail', 'smtp://ann@example.com:***@mail'],
