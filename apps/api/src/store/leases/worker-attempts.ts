@@ -44,7 +44,7 @@ const selectOfWorkers = `
 const selectOfQueue = `(
   SELECT a.queue_id, a.worker_id, SUM(a.completed) AS completed, SUM(a.failed) AS failed,
     SUM(a.completed * a.is_recent) AS recent_completed, SUM(a.failed * a.is_recent) AS recent_failed,
-    MAX(a.minute_at) AS last_at, MIN(IF(a.failed > 0, a.minute_at, NULL)) AS first_failure_at
+    MAX(a.minute_at) AS last_at, CAST(MIN(IF(a.failed > 0, a.minute_at, NULL)) AS DATETIME) AS first_failure_at
   FROM (
     SELECT queue_id, minute_at, worker_id, completed, failed, minute_at > NOW(3) - INTERVAL 2 MINUTE AS is_recent
     FROM worker_attempts FORCE INDEX (PRIMARY)

@@ -34,9 +34,10 @@ export const noFlow: QueueFlow = { enqueued: 0, finished: 0, died: 0, failed: 0 
 
 const ofQueues = `FROM statistics FORCE INDEX (PRIMARY)
   WHERE queue_id IN (?) AND width_s = ? AND bucket_at >= ? AND bucket_at < ? GROUP BY queue_id`;
+/** Without the cast, MySQL 8.0.21 returns the time as text. */
 const selectFlow = `
   SELECT /* scan: every bucket of ten minutes */ queue_id, SUM(enqueued) AS enqueued, SUM(completed) + SUM(died) AS finished,
-    SUM(died) AS died, SUM(failed) AS failed, MAX(IF(expired > 0, bucket_at, NULL)) AS expired_at ${ofQueues}`;
+    SUM(died) AS died, SUM(failed) AS failed, CAST(MAX(IF(expired > 0, bucket_at, NULL)) AS DATETIME) AS expired_at ${ofQueues}`;
 
 type Amount = number | string;
 
