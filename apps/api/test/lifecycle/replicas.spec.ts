@@ -115,10 +115,12 @@ const unacknowledged = async ({ queue, ledger }: SteadyLoad): Promise<number> =>
 };
 
 /** Sends a dequeue that waits; destroy the socket to disconnect. */
+const rawWaitMs = 30_000;
+
 const waitRaw = (queue: string, workerId: string): Socket =>
   openRaw(
     proxy.url,
-    rawPost(group.apiKey, `/v1/queues/${queue}/dequeue`, JSON.stringify({ workerId, waitMs: 30_000 })),
+    rawPost(group.apiKey, `/v1/queues/${queue}/dequeue`, JSON.stringify({ workerId, waitMs: rawWaitMs })),
   );
 
 const untilSeen = (queue: string, workers: number): Promise<true> =>
@@ -154,22 +156,26 @@ describe('Three replicas behind docker/haproxy.cfg', () => {
   it('detect that waiting callers disconnect', async () => {
     const queue = freshName('queue');
     await calls.putQueue(queue, { keepaliveTimeoutMs: 60_000 });
+    const waitsEndAtMs = performance.now() + rawWaitMs;
     const callers = Array.from({ length: 9 }, (_, number) => waitRaw(queue, `disconnected-${number}`));
     await untilSeen(queue, callers.length);
     for (const caller of callers) caller.destroy();
+    // The proxy may pass a later enqueue on before a disconnect, and no replica could know that its response is lost.
+    for (const { url } of group.replicas)
+      await until('no waiting caller', async () => {
+        const response = await fetch(`${url}/metrics`, {
+          headers: { authorization: `Bearer ${group.apiKey}` },
+        });
+        return /^spool_dequeue_callers(\{.*\})? 0$/m.test(await response.text());
+      });
+    expect(performance.now()).toBeLessThan(waitsEndAtMs);
     await calls.enqueueBatch(
       queue,
       callers.map(() => ({})),
     );
-    // A replica can claim a task just before it notices the disconnect. The replica then hands the task back (R11), so
-    // one dequeue may not get all tasks.
-    const attempts: number[] = [];
-    await until('every task', async () => {
-      const tasks = await calls.dequeue(queue, { max: callers.length, waitMs: 1_000 });
-      if (tasks.length > 0) await calls.complete(tasks);
-      attempts.push(...tasks.map(({ attempt }) => attempt));
-      return attempts.length >= callers.length;
-    });
+    const tasks = await calls.dequeue(queue, { max: callers.length });
+    await calls.complete(tasks);
+    const attempts = tasks.map(({ attempt }) => attempt);
     expect(attempts).toEqual(callers.map(() => 1));
   });
 

@@ -63,7 +63,7 @@ const before = (prototype, method, happen) => {
 
 /** Lets something happen between the two packets of the next enqueue. */
 const afterRead = (happen) => {
-  const { read } = DirectClaims.prototype;
+  const read = Reflect.get(DirectClaims.prototype, 'read');
   jest.spyOn(DirectClaims.prototype, 'read').mockImplementationOnce(async function (...given) {
     await read.apply(this, given);
     await happen();
