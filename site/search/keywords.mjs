@@ -104,7 +104,7 @@ export const keywords = {
   'docs/reference/client.md': 'api reference endpoints routes client methods functions list count',
   'docs/reference/worker-protocol.md':
     'go golang rust ruby php csharp dotnet net custom long polling heartbeat extend',
-  'docs/reference/settings.md': 'env configuration config port host log level pool',
+  'docs/reference/settings.md': 'env configuration config port listen host log level pool',
   'docs/reference/limits.md': 'payload message size too large 413 quota length biggest file attachment',
   'docs/reference/command-line.md':
     'cli terminal shell script csv import infrastructure as code terraform gitops',
