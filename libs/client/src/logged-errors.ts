@@ -21,7 +21,7 @@ const leftOut = '[left out]';
 
 const customInspect = Symbol.for('nodejs.util.inspect.custom');
 
-/** The copies that have a class. A method of a copy can return the copy, which needs no second search. */
+/** The finished copies of errors and class instances. If a method returns such a copy, it needs no second search. */
 const finished = new WeakSet<object>();
 
 /** What the logger gets in place of an object. Later calls of getters share it, so that a cycle stays a cycle. */

@@ -111,7 +111,7 @@ export class Bookmarks {
     return earlierOf(place, uncommitted?.earliestIn(queueId));
   }
 
-  /** Moves `from`, a result of {@link of}, past the deleted entries of one type behind a backlog of other types. */
+  /** Where a read of one type begins: at the type's own bookmark, or at the queue's bookmark `from` if that is later. */
   ofType(queueId: number, type: string | null, from: Bookmark, uncommitted?: ReadyNotices): Bookmark {
     const ofQueue = this.byQueue.get(queueId);
     if (ofQueue?.heldAtMs === undefined) return from;
