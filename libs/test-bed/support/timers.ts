@@ -5,7 +5,28 @@ import { until } from './eventually.js';
 type Times = Partial<typeof times>;
 
 export const productionTimes: Readonly<typeof times> = { ...times };
-const productionTimers = { ...timers };
+
+type TimerName = keyof typeof timers;
+const heldByName = new Map<TimerName, Set<() => void>>();
+
+// A timer checks for a hold when it fires too, because the previous test may have started it.
+for (const name of Object.keys(timers) as TimerName[]) {
+  const start = timers[name];
+  timers[name] = (callback, delayMs) => {
+    const hold = () => heldByName.get(name)?.add(callback);
+    const cancel = hold() ? undefined : start(() => hold() ?? callback(), delayMs);
+    return () => {
+      cancel?.();
+      heldByName.get(name)?.delete(callback);
+    };
+  };
+}
+
+const release = (held: Set<() => void>): void => {
+  const callbacks = [...held];
+  held.clear();
+  for (const callback of callbacks) callback();
+};
 
 /** Longer than any test. Node would fire a timer of `Infinity` at once. */
 export const neverMs = 3_600_000;
@@ -21,27 +42,17 @@ export const steadyTransactions: Times = { stallMs: neverMs, separatedMs: neverM
  * and every change ends with its test. A timer that is already running keeps its time.
  */
 export const setUpTimers = (initial: Times = {}) => {
-  const releases: (() => void)[] = [];
   const set = (changed: Times): void => void Object.assign(times, changed);
 
   /** From now on, timers of this name fire only through `fire`, or when the test ends. */
-  const hold = (name: keyof typeof timers) => {
-    const held = new Set<() => void>();
-    timers[name] = (callback) => {
-      held.add(callback);
-      return () => void held.delete(callback);
-    };
-    const release = (): void => {
-      const callbacks = [...held];
-      held.clear();
-      for (const callback of callbacks) callback();
-    };
-    releases.push(release);
+  const hold = (name: TimerName) => {
+    const held = heldByName.get(name) ?? new Set();
+    heldByName.set(name, held);
     return {
       /** Waits until exactly this many timers are held, and fires them. */
       fire: async (count: number): Promise<void> => {
         await until(`${count} held timers of ${name}`, () => held.size === count);
-        release();
+        release(held);
       },
     };
   };
@@ -49,8 +60,9 @@ export const setUpTimers = (initial: Times = {}) => {
   beforeEach(() => set(initial));
   afterEach(() => {
     set(productionTimes);
-    Object.assign(timers, productionTimers);
-    for (const release of releases.splice(0)) release();
+    const holds = [...heldByName.values()];
+    heldByName.clear();
+    holds.forEach(release);
   });
   return { set, hold };
 };
