@@ -10,6 +10,7 @@ const httpFields: readonly unknown[] = ['request', 'response', 'config', 'header
 /** The worker reads these to report any failure. Some are getters in every DOMException, and `stack` in newer Node. */
 const basicFields: readonly unknown[] = ['name', 'message', 'stack', 'code'];
 const causeFields: readonly unknown[] = ['cause', 'errors'];
+const secretName = /token|secret|passw|credential|(?:api|access|private)[-_]?key|^auth$|authorization/i;
 
 /** A field can lead to all objects of an application, and reading them would block the event loop. */
 const maxValues = 10_000;
@@ -117,7 +118,8 @@ const takeTurn = (part: Part, link: (member: Member) => void): number => {
     }
     if (isHttpField(original, member)) part.hasHttpField = true;
     else {
-      if (member.isGetter === true && (isError(original) || isPlain(original))) part.needsCopy = true;
+      if (member.isGetter === true && (isError(original) || builtInClassOf(original) === 'Object'))
+        part.needsCopy = true;
       part.members.push(member);
       attempt(() => link(member));
     }
@@ -168,14 +170,17 @@ const emptyErrorLike = (original: Error): Error => {
   return copy;
 };
 
-/** An object of another class that leads to an HTTP field is left out, because it may keep more of the call. */
-const emptyLike = ({ original, members, unread }: Part, leadsToHttp: boolean): object | typeof leftOut => {
+const hasSecret = ({ members }: Part): boolean =>
+  members.some(({ key, isEnumerable }) => isEnumerable && typeof key === 'string' && secretName.test(key));
+
+/** An object of another class that may be an HTTP client is left out, because it may keep more of the call. */
+const emptyLike = ({ original, members, unread }: Part, mayBeClient: boolean): object | typeof leftOut => {
   if (unread !== null && members.length === 0) return leftOut;
   if (isError(original)) return emptyErrorLike(original);
   if (Array.isArray(original)) return [];
   if (original instanceof Map) return new Map();
   if (original instanceof Set) return new Set();
-  if (builtInClassOf(original) !== 'Object' || (leadsToHttp && !isPlain(original))) return leftOut;
+  if (builtInClassOf(original) !== 'Object' || (mayBeClient && !isPlain(original))) return leftOut;
   const copy = {};
   if (!isPlain(original)) Reflect.setPrototypeOf(copy, Reflect.getPrototypeOf(original));
   return copy;
@@ -216,6 +221,12 @@ const fill = (copy: object, { original, members, unread }: Part, copies: Copies)
         configurable: true,
       });
   }
+  if (unread === null) return;
+  // The unread members may include the methods that hide the others.
+  for (const key of ['toJSON', customInspect]) {
+    const own = Reflect.getOwnPropertyDescriptor(original, key);
+    if (typeof own?.value === 'function') define(copy, key, own.value, own.enumerable);
+  }
 };
 
 /** Keeps the methods of a copy from bringing the HTTP fields back, and from failing for want of private fields. */
@@ -228,18 +239,21 @@ const shield = (copy: object, original: object, copies: Copies, leadsToHttp: boo
     const owner = [copy, ...classesOf(copy)].find((one) => Object.hasOwn(one, key)) ?? copy;
     const method: unknown = Reflect.getOwnPropertyDescriptor(owner, key)?.value;
     if (typeof method !== 'function' || key === 'constructor') continue;
-    define(copy, key, (...given: unknown[]): unknown => {
+    const shielded = (...given: unknown[]): unknown => {
       const answerOf = (target: object): unknown =>
         attempt((): unknown => Reflect.apply(method, target, given));
       if (key !== customInspect) return withoutHttpFields(answerOf(copy) ?? answerOf(original), copies);
-      const ofCopy = owner === copy ? undefined : answerOf(copy);
+      const ofCopy = owner === copy || leadsToHttp ? undefined : answerOf(copy);
       if (ofCopy !== undefined) return ofCopy;
       const ofOriginal = leadsToHttp ? undefined : withoutHttpFields(answerOf(original), copies);
       // A text cannot be filtered, and private fields may hold a call. The copy as an answer means "as usual".
       const showsCall =
         typeof ofOriginal === 'string' && /header|\bauth\b|authorization|cookie/i.test(ofOriginal);
       return (showsCall ? undefined : ofOriginal) ?? (isError(copy) ? copy : leftOut);
-    });
+    };
+    // Pino uses the `toJSON` of an error only if it is enumerable.
+    const isListed = key === 'toJSON' && !leadsToHttp && Object.keys(owner).includes(key);
+    define(copy, key, shielded, isListed);
   }
   finished.add(copy);
 };
@@ -255,8 +269,10 @@ const withoutHttpFields = (error: unknown, copies: Copies): unknown => {
   const changed = withHolders(
     parts.filter((part) => part.hasHttpField || part.needsCopy || part.unread !== null),
   );
+  // A getter or unread data can hide the headers of a client, so a secret's name must be enough.
+  const clients = changed.size === 0 ? changed : withHolders([...filtered, ...parts.filter(hasSecret)]);
   for (const part of changed)
-    copies.set(part.original, attempt(() => emptyLike(part, filtered.has(part))) ?? leftOut);
+    copies.set(part.original, attempt(() => emptyLike(part, clients.has(part))) ?? leftOut);
   for (const part of changed) {
     const copy = copies.get(part.original);
     if (typeof copy !== 'object') continue;

@@ -74,6 +74,14 @@ class Outcome {
   constructor(readonly failure: Error) {}
 }
 
+class Partner {
+  readonly apiKey = token;
+
+  constructor(readonly http: object) {}
+}
+
+const wide = (fields: number) =>
+  Object.fromEntries(Array.from({ length: fields }, (_, id) => [`f${id}`, id]));
 const failed = (fields: object = {}) => Object.assign(new Error('Failed.'), fields);
 const refuse = (): never => {
   throw new Error('This getter throws.');
@@ -134,6 +142,18 @@ describe('The log of a failed attempt', () => {
         },
       }),
     'an error at the end of much data': () => failed({ rows: [...Array(20_000).keys(), new CallError()] }),
+    'a client behind much data': () =>
+      failed({
+        rows: Array.from({ length: 200 }, () => wide(50)),
+        client: new Partner({ call: { headers } }),
+      }),
+    'a client with a getter': () =>
+      failed({
+        client: Object.defineProperty(new Partner({}), 'call', {
+          get: () => ({ headers }),
+          enumerable: true,
+        }),
+      }),
     'private fields': () => new PrivateError('Failed.'),
     'a toJSON that keeps the original': () => failed({ headers, toJSON: () => ({ headers }) }),
   };
@@ -239,6 +259,29 @@ describe('The code of an error', () => {
     expect(allOf(err)).not.toContain(token);
   });
 
+  it('still decides what pino prints of it', async () => {
+    const { lines, logger } = pinoWithLines();
+    await run(
+      () => Promise.reject(failed({ password: token, toJSON: () => ({ hint: 'Sign in.' }) })),
+      logger,
+    );
+    expect(lines.map((line) => JSON.parse(line).err)).toEqual([{ hint: 'Sign in.' }, { hint: 'Sign in.' }]);
+  });
+
+  it('does not print its request for the console', async () => {
+    class RequestError extends CallError {
+      override toString() {
+        return JSON.stringify(this.config.headers);
+      }
+
+      [inspect.custom]() {
+        return this.toString();
+      }
+    }
+    const [err] = (await run(() => Promise.reject(new RequestError()))).errors;
+    expect(inspect(err)).not.toContain(token);
+  });
+
   it('still decides how the console prints it', async () => {
     class InvalidError extends Error {
       toJSON() {
@@ -302,6 +345,12 @@ it('The log has the small fields of an object of a class with much data, unless 
   expect([report.file, report.rows.at(-1), secret]).toEqual(['orders.csv', '[left out]', {}]);
 });
 
+it('The log of much data obeys a toJSON behind the last value that it has room for', async () => {
+  const error = failed({ data: { ...wide(11_000), toJSON: () => 'Many fields.' } });
+  const [err] = (await run(() => Promise.reject(error))).errors;
+  expect(JSON.stringify(err)).toBe('{"data":"Many fields."}');
+});
+
 it('The log has an object of a class that leads to a getter or a toJSON, as its class shows it', async () => {
   class DriverError extends Error {
     get reason() {
@@ -356,6 +405,7 @@ describe('The text of thrown data', () => {
     'the JSON of an error': () => new CallError('Failed.').toJSON(),
     'data as a cause': () => new Error('Failed.', { cause: { orderId: 7, error: new CallError() } }),
     'the headers of an error': () => ({ message: 'Failed.', error: failed({ headers: { key: token } }) }),
+    'a response of superagent': () => ({ message: 'Failed.', response: { req: {}, header: { key: token } } }),
     'the options of a call': () => ({ message: 'Failed.', headers }),
     'the config of a call': () => ({ url: '/Failed.', method: 'get', headers: { 'X-Api-Key': token } }),
     'the sign-in of a call': () => ({ url: '/Failed.', method: 'get', auth: { password: token } }),

@@ -34,6 +34,7 @@ const rows = {
   text: 'Failed.',
   data: { code: 7, auth: 'expired' },
   'data-of-call': { url: '/orders', method: 'GET', headers },
+  'reason-in-header': { response: { header: { resultMessage: 'expired' } } },
   fields: failed({ order: { id: 7 } }),
   'error-of-call': failed({ status: 503, config: { headers } }),
   'dom-exception': new DOMException('Too late.', 'TimeoutError'),

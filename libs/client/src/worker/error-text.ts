@@ -44,7 +44,9 @@ const jsonWithoutSecrets = (data: unknown): string => {
   const isInCall = new Map<unknown, boolean>();
   return JSON.stringify(data, function (this: object, key, value: unknown) {
     const isInside = isInCall.get(this) === true || isCall(this);
-    if (secretFields.has(key) && (isInside || hasCredentials(value))) return undefined;
+    // Many APIs explain a refusal in `header`. Superagent keeps its own beside `req`.
+    const isOfCall = key === 'header' ? 'req' in this || isCall(this) : isInside;
+    if (secretFields.has(key) && (isOfCall || hasCredentials(value))) return undefined;
     // `value` is what `toJSON` has returned, so only the holder shows whether it was an error.
     if (isRecord(value)) isInCall.set(value, isInside || callFields.has(key) || isError(memberOf(this, key)));
     return value;

@@ -137,6 +137,7 @@ describe('The failure of a thrown value', () => {
   it.each([
     { auth: { reason: 'expired' } },
     { response: { reason: 'expired' } },
+    { response: { header: { resultMessage: 'expired' } } },
     { headers: ['id', 'name'] },
   ])('keeps the reason of %j', (thrown) => {
     expect(failureOf(thrown).error.message).toBe(JSON.stringify(thrown));
