@@ -8,9 +8,12 @@ import { type TaskTransaction, TaskTransactions } from '../../core/transaction/t
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { ReadyReader } from '../../store/claim/ready-reader.js';
 import { isLimited, lockQueuesShared, readQueues } from '../../store/queues/queues.js';
+import { inTraces } from '../../telemetry/tracing.js';
 
 /** The claims of a limited queue wait for a batch, so a batch is small. */
 const entriesPerBatch = 500;
+/** A backlog has ended at a batch with more tasks than this that may start, unless the batch has a paused key. */
+const fewAllowed = 25;
 /** After a round of batches, the job rests for this part of the round's time. */
 const restFactor = 0.2;
 /**
@@ -32,7 +35,8 @@ export class ParkBacklogs implements Job {
   constructor(private readonly transactions: TaskTransactions) {}
 
   listenForWork(start: () => void): void {
-    this.transactions.cache.longBacklogs.onNote = start;
+    // A claim starts the job, whose thousands of transactions would otherwise join the trace of that call.
+    this.transactions.cache.longBacklogs.onNote = () => inTraces([], start);
   }
 
   async run(): Promise<void> {
@@ -92,11 +96,8 @@ const parkBatch = async (
   if (room === undefined) return null;
   const reader = new ReadyReader(sql, cache.bookmarks);
   const entries = await reader.search({ queueId, lane: '', after, entries: entriesPerBatch, filter: {} });
-  const hasRefused = await parkRefused(transaction, { reader, queue, room }, entries);
+  const allowed = entries.length - (await parkRefused(transaction, { reader, queue, room }, entries));
   const last = entries[entriesPerBatch - 1];
-  if (!hasRefused || last === undefined) return null;
-  return {
-    after: last,
-    isPaused: entries.some(({ limitKey }) => limitKey !== null && room.isKeyPaused(limitKey)),
-  };
+  const isPaused = entries.some(({ limitKey }) => limitKey !== null && room.isKeyPaused(limitKey));
+  return last !== undefined && (isPaused || allowed <= fewAllowed) ? { after: last, isPaused } : null;
 };
