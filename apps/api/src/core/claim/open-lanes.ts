@@ -1,10 +1,13 @@
 /** Reads the lanes of parked tasks (see `key-lanes.ts`) without a lock, for claims, the poller, notes and forecasts. */
-import { type Lane, type LaneStep, waitRateOf } from '../../store/claim/lanes.js';
+import { type KeySearch, type Lane, type LaneStep, waitRateOf } from '../../store/claim/lanes.js';
 import { firstPosition, type WantedTypes } from '../../store/claim/ready-index.js';
 import type { FoundEntry, ReadyFilter } from '../../store/claim/ready-ranges.js';
 import { admit, type QueueRoom } from './rooms.js';
 
 export const lanesPerPage = { first: 50, later: 1_000 } as const;
+
+/** A walk looks early for the lanes of its types once it has read this many lanes in vain, and more are left. */
+const fewLanes = 3;
 
 /** A parked task, read without a lock. */
 export type ParkedEntry = FoundEntry & Lane;
@@ -22,6 +25,8 @@ interface LaneWalk {
   readonly portion: number;
   readonly maxPages: number;
   readonly isWanted: (limitKey: string) => boolean;
+  /** In how many lanes the caller has found a task so far. Omit this if the first such lane ends the walk. */
+  readonly countFound?: () => number;
   /** Called with every page, including its unwanted lanes, once their keys' limits are loaded. */
   readonly onPage?: (lanes: readonly Lane[], page: number) => void;
 }
@@ -42,7 +47,7 @@ export const openLanes = (
   queueRoom: QueueRoom,
   firstLanes: readonly Lane[],
   wanted: number,
-  options: Pick<LaneWalk, 'types' | 'onPage'> = {},
+  options: Pick<LaneWalk, 'types' | 'countFound' | 'onPage'> = {},
 ): AsyncGenerator<Lane[]> =>
   walkLanes(queueRoom, firstLanes, {
     step: firstStepOf(queueRoom, wanted),
@@ -59,20 +64,31 @@ export const walkLanes = async function* (
   walk: LaneWalk,
 ): AsyncGenerator<Lane[]> {
   const { reader, queue } = queueRoom;
-  let { step, portion, types } = walk;
-  for (let lanes = firstLanes, page = 1; ; page += 1) {
+  let { step, portion } = walk;
+  let searched: KeySearch | undefined;
+  /** Limits the walk to the lanes that have tasks of its types, if this search can list those lanes. */
+  const narrow = async (search: KeySearch): Promise<void> => {
+    if (walk.types === undefined || step.keys !== undefined || searched === 'thorough' || searched === search)
+      return;
+    searched = search;
+    step = { ...step, keys: await reader.findParkedKeys(queue.id, walk.types, search) };
+  };
+  for (let lanes = firstLanes, page = 1, read = 0; ; page += 1) {
     await admit(queueRoom, lanes);
     walk.onPage?.(lanes, page);
     const wanted = lanes.filter(({ limitKey }) => walk.isWanted(limitKey));
-    for (let from = 0; from < wanted.length; from += portion, portion *= 2)
-      yield wanted.slice(from, from + portion);
+    for (let left = [...wanted]; left.length > 0; portion *= 2) {
+      yield left.splice(0, portion);
+      read += portion;
+      const found = walk.countFound?.() ?? 0;
+      if (left.length > fewLanes && read - found >= Math.max(fewLanes, 2 * found)) await narrow('quick');
+      const keys = step.keys && new Set(step.keys);
+      left = left.filter(({ limitKey }) => keys?.has(limitKey) ?? true);
+    }
     const after = lanes[step.entries - 1];
     if (after === undefined || page === walk.maxPages) return;
     // The caller has read a page of lanes and still wants more, so most lanes may belong to other types.
-    if (types !== undefined && wanted.length > 0) {
-      step = { ...step, keys: await reader.findParkedKeys(queue.id, types) };
-      types = undefined;
-    }
+    if (wanted.length > 0) await narrow('thorough');
     step = { ...step, after, entries: lanesPerPage.later };
     lanes = step.keys?.length === 0 ? [] : await reader.findLanes(step);
   }

@@ -58,6 +58,7 @@ const findInLanes = async (queueRoom: QueueRoom, filter: ReadyFilter): Promise<F
     types: filter.types,
     portion: maxNotes.ofTypes,
     maxPages: 2,
+    countFound: () => found.length,
     isWanted: (key) => !room.isKeyPaused(key),
   })) {
     const reads = lanes.map(({ limitKey }) => ({ limitKey, depth: 1 }));

@@ -1,5 +1,5 @@
 // @slow It enqueues tens of thousands of tasks.
-import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import * as fc from 'fast-check';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { countStatements, readRows } from '@spool/test-bed/support/database-faults.js';
@@ -171,6 +171,28 @@ describe('A backlog of another type', () => {
     expect(tasks.map(({ limitKey }) => limitKey)).toEqual(['a', 'b']);
     expect(reads()).toBeLessThan(15);
   });
+
+  it.each([1, 4])('in 40 lanes hides no task of %i types, and costs few reads', async (count) => {
+    const [queue, types] = [
+      await here.makeQueue({ limits: { perKey: { maxInProgress: 1 } } }),
+      typesOf(count),
+    ];
+    await fill(queue, 800, (index) => ({ type: 'report', limitKey: `key-${index % 40}` }));
+    const mails = await here.enqueueBatch(
+      queue,
+      ['key-39', 'key-20', 'free'].map((limitKey) => ({ type: types.at(-1), limitKey })),
+    );
+    expect(await countParked(queue)).toBeGreaterThan(700);
+    const lanes = new Set<string>();
+    const readRange = Reflect.get(ReadyReader.prototype, 'readRange');
+    const spy = jest.spyOn(ReadyReader.prototype, 'readRange').mockImplementation(function (range) {
+      lanes.add(range.lane);
+      return readRange.call(this, range);
+    });
+    for (const { id } of mails) expect(idsOf(await here.dequeue(queue, { types, max: 1 }))).toEqual([id]);
+    spy.mockRestore();
+    expect(lanes.size).toBeLessThan(10);
+  });
 });
 
 describe('A backlog of refused tasks', () => {
@@ -192,6 +214,17 @@ describe('A backlog of refused tasks', () => {
       return (await countParked(queue)) === 3_000;
     });
     expect(idsOf(await here.dequeue(queue, { types, max: 5 }))).toEqual(others.slice(3));
+  });
+
+  it('is parked without the mixed backlog behind it', async () => {
+    const queue = await here.makeQueue();
+    await fill(queue, 1_500, () => ({ limitKey: 'busy' }));
+    await fill(queue, 4_000, (index) => ({ limitKey: `key-${index % 100}` }));
+    await here.putQueue(queue, { limits: { perKey: { maxInProgress: 1 } } });
+    expect(await here.dequeue(queue, { max: 5 })).toHaveLength(5);
+    for (let batch = 0; batch < 12; batch += 1) await spool.application.app.get(ParkBacklogs).run();
+    expect(await countParked(queue)).toBeGreaterThanOrEqual(1_499);
+    expect(await countParked(queue)).toBeLessThan(2_500);
   });
 
   it('starts in its order when its key is resumed before it is parked', async () => {
