@@ -4,13 +4,12 @@
  */
 import { builtInClassOf, isRecord } from './json.js';
 import { childLogger, type LogFields, type Logger } from './logger.js';
-import { attempt, isCall, isError, memberOf, textOf } from './worker/error-text.js';
+import { attempt, isCall, isError, memberOf, secretName, textOf } from './worker/error-text.js';
 
 const httpFields: readonly unknown[] = ['request', 'response', 'config', 'headers'];
 /** The worker reads these to report any failure. Some are getters in every DOMException, and `stack` in newer Node. */
 const basicFields: readonly unknown[] = ['name', 'message', 'stack', 'code'];
 const causeFields: readonly unknown[] = ['cause', 'errors'];
-const secretName = /token|secret|passw|credential|(?:api|access|private)[-_]?key|^auth$|authorization/i;
 
 /** A field can lead to all objects of an application, and reading them would block the event loop. */
 const maxValues = 10_000;
@@ -239,10 +238,13 @@ const shield = (copy: object, original: object, copies: Copies, leadsToHttp: boo
     const owner = [copy, ...classesOf(copy)].find((one) => Object.hasOwn(one, key)) ?? copy;
     const method: unknown = Reflect.getOwnPropertyDescriptor(owner, key)?.value;
     if (typeof method !== 'function' || key === 'constructor') continue;
-    const shielded = (...given: unknown[]): unknown => {
+    // Pino uses the `toJSON` of an error only if it is enumerable, and calls it on an object of its own.
+    const isListed = key === 'toJSON' && !leadsToHttp && Object.keys(owner).includes(key);
+    const shielded = function (this: object, ...given: unknown[]): unknown {
       const answerOf = (target: object): unknown =>
         attempt((): unknown => Reflect.apply(method, target, given));
-      if (key !== customInspect) return withoutHttpFields(answerOf(copy) ?? answerOf(original), copies);
+      if (key !== customInspect)
+        return withoutHttpFields(answerOf(isListed ? this : copy) ?? answerOf(original), copies);
       const ofCopy = owner === copy || leadsToHttp ? undefined : answerOf(copy);
       if (ofCopy !== undefined) return ofCopy;
       const ofOriginal = leadsToHttp ? undefined : withoutHttpFields(answerOf(original), copies);
@@ -251,8 +253,6 @@ const shield = (copy: object, original: object, copies: Copies, leadsToHttp: boo
         typeof ofOriginal === 'string' && /header|\bauth\b|authorization|cookie/i.test(ofOriginal);
       return (showsCall ? undefined : ofOriginal) ?? (isError(copy) ? copy : leftOut);
     };
-    // Pino uses the `toJSON` of an error only if it is enumerable.
-    const isListed = key === 'toJSON' && !leadsToHttp && Object.keys(owner).includes(key);
     define(copy, key, shielded, isListed);
   }
   finished.add(copy);

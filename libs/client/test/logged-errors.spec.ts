@@ -261,11 +261,12 @@ describe('The code of an error', () => {
 
   it('still decides what pino prints of it', async () => {
     const { lines, logger } = pinoWithLines();
-    await run(
-      () => Promise.reject(failed({ password: token, toJSON: () => ({ hint: 'Sign in.' }) })),
-      logger,
-    );
-    expect(lines.map((line) => JSON.parse(line).err)).toEqual([{ hint: 'Sign in.' }, { hint: 'Sign in.' }]);
+    function toJSON() {
+      return { ...this, password: undefined, hint: 'Sign in.' };
+    }
+    await run(() => Promise.reject(failed({ password: token, toJSON })), logger);
+    const err = { type: 'Error', message: 'Failed.', stack: expect.any(String), hint: 'Sign in.' };
+    expect(lines.map((line) => JSON.parse(line).err)).toEqual([err, err]);
   });
 
   it('does not print its request for the console', async () => {
@@ -406,6 +407,7 @@ describe('The text of thrown data', () => {
     'data as a cause': () => new Error('Failed.', { cause: { orderId: 7, error: new CallError() } }),
     'the headers of an error': () => ({ message: 'Failed.', error: failed({ headers: { key: token } }) }),
     'a response of superagent': () => ({ message: 'Failed.', response: { req: {}, header: { key: token } } }),
+    'the header of a request': () => ({ message: 'Failed.', request: { header: { password: token } } }),
     'the options of a call': () => ({ message: 'Failed.', headers }),
     'the config of a call': () => ({ url: '/Failed.', method: 'get', headers: { 'X-Api-Key': token } }),
     'the sign-in of a call': () => ({ url: '/Failed.', method: 'get', auth: { password: token } }),

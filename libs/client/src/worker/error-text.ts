@@ -33,8 +33,11 @@ const callFields = new Set(['config', 'request', 'response', 'options']);
 const secretFields = new Set(['headers', 'auth', 'header', '_header', 'rawHeaders']);
 const secretFieldInJson = new RegExp(`"(?:${[...secretFields].join('|')})":`);
 
-const hasCredentials = (headers: unknown): boolean =>
-  isRecord(headers) && Object.keys(headers).some((name) => /authorization|cookie/i.test(name));
+export const secretName =
+  /token|secret|passw|credential|(?:api|access|private)[-_]?key|^auth$|authorization/i;
+
+const hasField = (data: unknown, pattern: RegExp): boolean =>
+  isRecord(data) && Object.keys(data).some((name) => pattern.test(name));
 
 /** A handler can throw the settings of a call by themselves, such as the `config` of an error of axios. */
 export const isCall = (data: object): boolean => 'url' in data && 'method' in data;
@@ -45,8 +48,11 @@ const jsonWithoutSecrets = (data: unknown): string => {
   return JSON.stringify(data, function (this: object, key, value: unknown) {
     const isInside = isInCall.get(this) === true || isCall(this);
     // Many APIs explain a refusal in `header`. Superagent keeps its own beside `req`.
-    const isOfCall = key === 'header' ? 'req' in this || isCall(this) : isInside;
-    if (secretFields.has(key) && (isOfCall || hasCredentials(value))) return undefined;
+    const isOfCall =
+      key === 'header'
+        ? 'req' in this || isCall(this) || (isInside && hasField(value, secretName))
+        : isInside;
+    if (secretFields.has(key) && (isOfCall || hasField(value, /authorization|cookie/i))) return undefined;
     // `value` is what `toJSON` has returned, so only the holder shows whether it was an error.
     if (isRecord(value)) isInCall.set(value, isInside || callFields.has(key) || isError(memberOf(this, key)));
     return value;

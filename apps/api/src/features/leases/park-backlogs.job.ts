@@ -12,8 +12,8 @@ import { inTraces } from '../../telemetry/tracing.js';
 
 /** The claims of a limited queue wait for a batch, so a batch is small. */
 const entriesPerBatch = 500;
-/** A backlog has ended at a batch with more tasks than this that may start, unless the batch has a paused key. */
-const fewAllowed = 25;
+/** A backlog goes on while a batch has at most this many tasks that may start, or more than this many paused tasks. */
+const fewTasks = 25;
 /** After a round of batches, the job rests for this part of the round's time. */
 const restFactor = 0.2;
 /**
@@ -98,6 +98,7 @@ const parkBatch = async (
   const entries = await reader.search({ queueId, lane: '', after, entries: entriesPerBatch, filter: {} });
   const allowed = entries.length - (await parkRefused(transaction, { reader, queue, room }, entries));
   const last = entries[entriesPerBatch - 1];
-  const isPaused = entries.some(({ limitKey }) => limitKey !== null && room.isKeyPaused(limitKey));
-  return last !== undefined && (isPaused || allowed <= fewAllowed) ? { after: last, isPaused } : null;
+  const paused = entries.filter(({ limitKey }) => limitKey !== null && room.isKeyPaused(limitKey)).length;
+  if (last === undefined || (allowed > fewTasks && paused <= fewTasks)) return null;
+  return { after: last, isPaused: paused > 0 };
 };

@@ -221,6 +221,7 @@ describe('A backlog of refused tasks', () => {
     await fill(queue, 1_500, () => ({ limitKey: 'busy' }));
     await fill(queue, 4_000, (index) => ({ limitKey: `key-${index % 100}` }));
     await here.putQueue(queue, { limits: { perKey: { maxInProgress: 1 } } });
+    await pause(queue, 'key-50');
     expect(await here.dequeue(queue, { max: 5 })).toHaveLength(5);
     for (let batch = 0; batch < 12; batch += 1) await spool.application.app.get(ParkBacklogs).run();
     expect(await countParked(queue)).toBeGreaterThanOrEqual(1_499);
