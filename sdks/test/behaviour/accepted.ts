@@ -290,7 +290,7 @@ export const accepted: Record<string, readonly Entry[]> = {
       outcomes: { 'error-of-call': 'COMPLETED "Error: Failed. | {status:503}", 2 attempts' },
     },
     {
-      build: 'tree',
+      build: '0.9.0',
       reason: 'Whoever may read a task must not get a token or a password from its error.',
       outcomes: {
         'data-of-call':
@@ -341,7 +341,7 @@ export const accepted: Record<string, readonly Entry[]> = {
   ],
   'stored errors': [
     {
-      build: 'tree',
+      build: '0.9.0',
       reason: 'Everybody who may read a task could read the password.',
       outcomes: { password: 'No connection to mysql://app:***@db/shop' },
     },
