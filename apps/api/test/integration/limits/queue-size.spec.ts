@@ -105,11 +105,9 @@ describe('A queue with maxLive (L8)', () => {
     );
     // OceanBase has no shared transaction, so a conflict makes each call run again by itself, and the calls race.
     const isRace = isOceanBase() && outcome === 'dedup_conflict';
+    const eitherWinner = expect.arrayContaining(['new']);
     const [first, ...others] = await Promise.all(outcomes);
-    expect([first, others]).toEqual([
-      outcome,
-      isRace ? expect.arrayContaining(['new']) : ['new', 'queue_full'],
-    ]);
+    expect([first, others]).toEqual([outcome, isRace ? eitherWinner : ['new', 'queue_full']]);
   });
 
   it('gives each merged call its own outcome, in two transactions', async () => {
