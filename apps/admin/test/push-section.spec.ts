@@ -149,7 +149,7 @@ describe('the push of a queue', () => {
     await expectText(page, '3 per replica');
 
     const request = await nextRequest('kept');
-    expect(request).toMatchObject({ url: '/tasks?key=k1', headers: { authorization: 'Bearer a:b' } });
+    expect(request).toMatchObject({ path: '/tasks?key=k1', headers: { authorization: 'Bearer a:b' } });
     expect(request?.headers).not.toHaveProperty('x-old');
     expect(await stage.client.queues.pushSecret('kept')).toEqual(secret);
   });
