@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { deadFilterText, groupFilterText } from './dead-search.js';
+import { headline } from './error-headline.js';
 import { jsonText } from './json.js';
 import { limits } from './limits.js';
 import { pageOf, paging, searchedPageOf } from './paging.js';
@@ -119,7 +120,7 @@ export type DeadTaskExportQuery = z.output<typeof deadTaskExportQuery>;
 
 /** A line of an export. `redacted` tells whether values of its payload are hidden. */
 export const exportedTask = z.object({
-  ...deadTask.omit({ holds: true, rootCause: true }).shape,
+  ...deadTask.omit({ holds: true, rootCause: true, headline: true }).shape,
   redacted: z.boolean(),
   payload: z.unknown(),
   history: z.array(taskAttempt),
@@ -171,6 +172,7 @@ export const deadTaskGroup = z.object({
   rootCause: rootCause
     .optional()
     .describe('That of the sample task. A group from release 0.4.0 or earlier has none.'),
+  headline,
   deathsPerHour: z
     .array(z.int())
     .length(limits.groupHours)

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { describedEnum } from './descriptions.js';
+import { headline } from './error-headline.js';
 import { overrideTerms } from './override.js';
 import { queueName, taskId } from './scalars.js';
 import { taskState, taskPhase, deadTaskGone, holdRootCause } from './task.js';
@@ -53,6 +54,7 @@ export const cause = z.object({
   reason: z.string().optional().describe('Why the thread is on hold.'),
   deadTaskGone,
   rootCause: holdRootCause,
+  headline,
   limitKey: z.string().optional().describe('Present if the limit or the pause is that of one key.'),
   override: overrideTerms.optional().describe('Present if the key is paused, or if the limit is its own.'),
   suspect: z

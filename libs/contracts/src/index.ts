@@ -6,6 +6,7 @@ export * from './configuration-check.js';
 export * from './confirmation.js';
 export * from './dead-search.js';
 export * from './dead-task.js';
+export { errorHeadline } from './error-headline.js';
 export * from './error-summary.js';
 export * from './explanation.js';
 export * from './forecast.js';

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { deadTaskFilter } from './dead-task.js';
 import { describedEnum } from './descriptions.js';
+import { headline } from './error-headline.js';
 import { limits } from './limits.js';
 import { overrideTerms } from './override.js';
 import { paging } from './paging.js';
@@ -288,6 +289,7 @@ export const operation = z.object({
     ),
   firstError: rootCause
     .pick({ type: true, message: true })
+    .extend({ headline })
     .optional()
     .describe(
       'Only in a list, for `restart` and `retry`: the root cause of the first task, while that task is kept.',
@@ -341,6 +343,7 @@ export const repeatedFailure = z.object({
   errorType: z.string().nullable(),
   message: z.string().nullable(),
   rootCause: rootCause.optional(),
+  headline,
 });
 export type RepeatedFailure = z.infer<typeof repeatedFailure>;
 
@@ -360,6 +363,7 @@ export const operationGroup = z.object({
   errorType: z.string().nullable(),
   message: z.string().nullable(),
   rootCause: rootCause.optional(),
+  headline,
   canaries: z
     .array(
       z.object({
@@ -420,6 +424,7 @@ export const previewedGroup = z.object({
   errorType: z.string().nullable(),
   message: z.string().describe('Empty for a caller without the permission `read`.'),
   rootCause: rootCause.optional(),
+  headline,
 });
 export type PreviewedGroup = z.infer<typeof previewedGroup>;
 

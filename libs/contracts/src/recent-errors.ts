@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { paragraphs } from './descriptions.js';
+import { headline } from './error-headline.js';
 import { limits } from './limits.js';
 import { noMembers, route } from './route.js';
 import { queueName, taskId } from './scalars.js';
@@ -17,6 +18,7 @@ export const recentError = z.object({
   queue: queueName,
   error: z.object({ type: z.string().nullable(), message: listedMessage }),
   rootCause: rootCause.optional().describe('The innermost error in the stack trace of the latest attempt.'),
+  headline,
   group: z
     .string()
     .optional()
@@ -50,6 +52,7 @@ export const pushResponse = z.object({
     .object({ type: z.string(), message: listedMessage })
     .nullable()
     .describe('Null for a 2xx response, whose body is the result of the task.'),
+  headline,
 });
 export type PushResponse = z.infer<typeof pushResponse>;
 

@@ -1,5 +1,6 @@
 /** What has become of the tasks of a restart by now. The console and the command line share its words. */
 import { z } from 'zod';
+import { headline } from './error-headline.js';
 import { limits } from './limits.js';
 import { taskId } from './scalars.js';
 import { timestampOut } from './time.js';
@@ -33,6 +34,7 @@ export const retryingTask = z.object({
   errorType: z.string().nullable(),
   message: z.string().describe('The error of its latest failed attempt.'),
   rootCause: rootCause.optional(),
+  headline,
   nextAttemptAt: timestampOut.nullable().describe('When its retry is due. Null while the retry is running.'),
 });
 export type RetryingTask = z.infer<typeof retryingTask>;

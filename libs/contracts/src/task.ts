@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { headline } from './error-headline.js';
 import { limits } from './limits.js';
 import { pendingOperations } from './pending-operation.js';
 import { joinId, queueName, taskId } from './scalars.js';
@@ -162,6 +163,7 @@ export const taskSummary = z.object({
   rootCause: rootCause
     .optional()
     .describe('In a list of tasks, the innermost error in the stack trace of `error`.'),
+  headline,
   lease: z
     .object({
       workerId: z.string().describe('The worker that is running the task.'),
@@ -193,7 +195,7 @@ export type TaskSummary = z.infer<typeof taskSummary>;
 
 /** A task with its payload, and its result after its completion. */
 export const task = z.object({
-  ...taskSummary.omit({ rootCause: true }).shape,
+  ...taskSummary.omit({ rootCause: true, headline: true }).shape,
   payload: z.unknown().describe('The JSON value that the producer enqueued.'),
   result: z.unknown().optional().describe('The JSON value with which the worker completed the task.'),
 });

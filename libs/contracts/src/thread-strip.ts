@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { headline } from './error-headline.js';
 import { limits } from './limits.js';
 import { overrideTerms } from './override.js';
 import { pageOf, paging } from './paging.js';
@@ -47,6 +48,7 @@ export const threadStrip = z.object({
     .describe(
       'The root cause of the `error` of `front`. Absent if the stack trace adds nothing to the error.',
     ),
+  headline,
   waiting: z
     .array(z.union([stripTask, hiddenMember]))
     .describe('The first tasks behind `front`, in running order.'),

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { errorGroupId } from './dead-task.js';
 import { paragraphs } from './descriptions.js';
+import { headline } from './error-headline.js';
 import { limits } from './limits.js';
 import { pageOf, paging } from './paging.js';
 import { route } from './route.js';
@@ -114,6 +115,7 @@ export const threadRun = z.object({
   type: z.string().optional().describe('The type of the task, if it has one.'),
   error: taskError.omit({ stack: true }).optional(),
   rootCause: rootCause.optional().describe('The innermost error in the stack trace of `error`.'),
+  headline,
   overtook: z
     .object({ taskId, reason: z.enum(['backoff', 'restart', 'scheduled_at']) })
     .optional()
@@ -227,6 +229,7 @@ export const heldThread = z.object({
   size: z.int(),
   ...threadHold.shape,
   rootCause: holdRootCause,
+  headline,
 });
 export type HeldThread = z.infer<typeof heldThread>;
 
