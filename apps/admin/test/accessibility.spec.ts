@@ -46,7 +46,7 @@ const pages = [
   ['tasks', '/tasks', 'ready'],
   ['task', '/tasks/1?tab=payload', 'Copy as curl'],
   ['dlq', '/dlq', 'HTTP_503'],
-  ['dead-tasks', '/dlq?view=tasks', 'HTTP_503'],
+  ['dead-tasks', '/dlq?view=tasks', 'answered 503'],
   ['threads', '/threads', 'customer-'],
   ['schedules', '/schedules', 'nightly-report'],
   ['schedule', '/schedules/nightly-report', '02:30:00.000'],

@@ -52,7 +52,7 @@ describe('the audit log', () => {
     await expectCount(entries(page), 2);
     await expectCount(entries(page).filter({ hasText: 'queue.put' }), 2);
 
-    await entries(page).filter({ hasText: '3 → 5' }).click();
+    await entries(page).getByText('3 → 5').click();
     const panel = page.getByRole('complementary', { name: /^Audit entry / });
     const change = panel.getByRole('table', { name: 'Changes' }).getByRole('row', { name: /maxAttempts/ });
     expect((await change.getByRole('cell').allInnerTexts()).map((text) => text.trim())).toEqual([
@@ -119,7 +119,7 @@ describe('the audit log', () => {
 
   it('shows untrusted text as text', async () => {
     const page = await stage.open('/audit?action=queue.pause');
-    await entries(page).first().click();
+    await entries(page).first().getByText('queue.pause').click();
     await expectShown(
       page
         .getByRole('complementary', { name: /^Audit entry / })

@@ -283,7 +283,7 @@ describe('the page of dead tasks in both schemes, on a desk and on a phone', () 
     await makeDead(calls, queue, [{}]);
     const page = await stage.open(address);
     await page.setViewportSize({ width: 390, height: 844 });
-    await expectShown(rowsOf(page, table).getByText(`in ${queue}`, { exact: true }));
+    await expectShown(rowsOf(page, table).getByText(queue, { exact: true }).filter({ visible: true }));
   });
 
   it('has no barrier and nothing cut off in an error and in the plan of its restart', async () => {

@@ -24,7 +24,7 @@ const fillWithMarkup = async () => {
 
 /** Expects that the text is shown as text: no script ran, no image was loaded, and no link leaves the console. */
 const expectOnlyText = async (page: Page): Promise<void> => {
-  await expectText(page, 'onerror=');
+  await expectText(page, 'script>');
   expect(await page.evaluate('window.ran')).toBeUndefined();
   expect(await page.locator('img[src="/x"]').count()).toBe(0);
   const links = await page

@@ -81,7 +81,7 @@ describe('an operation', () => {
   });
 
   it.each([
-    ['restart', 'Late The bank is slow'],
+    ['restart', 'The bank is slow Late'],
     ['delete', 'of tasks that are no longer kept'],
   ])('that emptied a group by %s names the error "%s"', async (change, name) => {
     const queue = await calls.makeQueue();
@@ -244,7 +244,7 @@ describe('an operation on threads', () => {
     await action(page, 'Change all').click();
     await page.getByRole('menuitem', { name: 'Restart failed threads' }).click();
     await expectShown(action(page, 'Restart 3 tasks'));
-    await page.getByLabel('Error group').selectOption({ label: `${queue}: Late no answer` });
+    await page.getByLabel('Error group').selectOption({ label: `no answer · Late in ${queue}` });
     await action(page, 'Restart 2 tasks').click();
     await expectShown(status(page).getByText('All are restarted'));
     await work(queue, { max: 3 });

@@ -69,7 +69,8 @@ describe('tasks in backoff', () => {
   it('show their error on the Overview and the page of their queue, where all are retried in order', async () => {
     await makeBackoff('orders');
     const page = await stage.open('/');
-    const errorIn = (table: string) => rowsOf(page, table).getByText('Down for maintenance', { exact: true });
+    const errorIn = (table: string) =>
+      rowsOf(page, table).getByText('503 · Down for maintenance', { exact: true });
     await expectShown(errorIn('Errors'));
     await rowsOf(page, 'Errors').getByRole('link', { name: 'orders' }).click();
     await expectShown(page.getByRole('heading', { name: 'orders', level: 1 }));

@@ -57,7 +57,7 @@ describe('the overview', () => {
     const text = await health.innerText();
     expect(text).toContain('Outage\nunserved has 1 ready task and no worker');
     expect(text).not.toContain('failing has 3 dead tasks');
-    expect(text).toContain('HTTP_503 is rising in failing');
+    expect(text).toContain('Answered 503\nAn error is rising · 3 dead tasks · HTTP_503');
     expect(await health.getByRole('heading', { level: 3 }).allInnerTexts()).toEqual([
       'unserved',
       'failing',

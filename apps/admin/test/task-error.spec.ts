@@ -89,11 +89,11 @@ describe('a dead task', () => {
     const { queue } = await die();
     const page = await stage.open(`/dlq?queue=${queue}`);
     await expectShown(
-      page.getByRole('cell', { name: /^SQLException in Ledger.book from Orders.pay Deadlock/ }),
+      page.getByRole('cell', { name: /^Deadlock SQLException in Ledger.book from Orders.pay/ }),
     );
     await stage.open(`/dlq?view=tasks&queue=${queue}`);
     await expectShown(
-      page.getByRole('cell', { name: /^SQLException Deadlock · Ledger.book from Orders.pay/ }),
+      page.getByRole('cell', { name: /^Deadlock SQLException in Ledger.book from Orders.pay/ }),
     );
   });
 
@@ -102,7 +102,7 @@ describe('a dead task', () => {
     await die(wrapped(`${deadlock} on row 2`), queue);
     const page = await stage.open(`/dlq?queue=${queue}`);
 
-    await page.getByRole('link', { name: /^SQLException/ }).click();
+    await page.getByRole('link', { name: /^Deadlock on row/ }).click();
 
     const rows = rowsOf(page, 'Dead tasks');
     await expectCount(rows.filter({ hasText: 'The error above' }), 1);

@@ -137,7 +137,7 @@ describe('the filter of tasks', () => {
     await paletteField(page).fill(number);
     await page.keyboard.press('Enter');
     await expectShown(
-      page.getByRole('button', { name: `Thread ${threadId} held · charge-card · TimeoutError: No answer` }),
+      page.getByRole('button', { name: `Thread ${threadId} held · charge-card · No answer · TimeoutError` }),
     );
     await expectShown(page.getByRole('button', { name: `send-mail Task ${number} · ready in unrelated` }));
     await page.keyboard.press('Enter');

@@ -203,7 +203,7 @@ describe('a ledger whose task died @slow', () => {
       .filter({ hasText: 'ledger' })
       .getByRole('link', { name: 'Open threads' })
       .click();
-    const held = rowWith(page, 'Held threads', `Task ${dead} died of HTTP_503 The bank answered 503`);
+    const held = rowWith(page, 'Held threads', `Task ${dead} died: The bank answered 503 HTTP_503`);
     await expectShown(held);
     await expectSteadyPage(page);
     await held.getByRole('link').click();
@@ -298,7 +298,7 @@ describe('a thread that spans queues', () => {
 
     for (const [path, text] of [
       [`/tasks/${waitingId}`, `its thread is held (task ${deadId} died: HttpError)`],
-      ['/threads?show=held', `Task ${deadId} died of HttpError`],
+      ['/threads?show=held', `Task ${deadId} died: 401 Unauthorized HttpError`],
       ['/threads?show=held&queue=emails', 'another queue holds are under Stuck'],
       ['/threads?show=stuck&queue=emails', 'HttpError'],
     ] as const) {

@@ -31,11 +31,14 @@ const statusOf = (order: number): number => {
   return Math.random() * failsOneIn < 1 ? 503 : 204;
 };
 
+const typeOf = (order: number): string =>
+  `com.example.shop.webhooks.${order % 3 === 0 ? 'OrderShipped' : 'OrderPlaced'}`;
+
 const taskFor = (order: number, run: string, url: string) => {
-  const customer = `${run}-customer-${order % customerCount}`;
+  const customer = `${run}-tenant:northwind-trading:customer:${4_700_000 + (order % customerCount)}`;
   const payload: Webhook = { url, body: { customer, order } };
   const attempts = refusedOrders.has(order) ? maxAttemptsOfRefused : maxAttempts;
-  return { type: 'order-webhook', threadId: customer, maxAttempts: attempts, payload };
+  return { type: typeOf(order), threadId: customer, maxAttempts: attempts, payload };
 };
 
 /** Creates the queue and enqueues every order in the thread of its customer; returns the time of the last count. */

@@ -45,7 +45,7 @@ const setUpPush = async (client: SpoolClient, queue: string, { url }: Receiver):
 
 /** Has Spool push up to 1,000 orders, and checks the receiver's records. No findings where Spool may not push. */
 export const pushOrders = async (client: SpoolClient, url: string, count: number): Promise<Finding[]> => {
-  const queue = `demo${Date.now().toString(36)}-push`;
+  const queue = `demo${Date.now().toString(36)}.eu-west-1.shop-service.order-webhooks-push`;
   // The demo enqueued the payload.
   const receiver = await startReceiver(statusOf, (task) => (task as { payload: Order }).payload, isSigned);
   try {

@@ -2,10 +2,11 @@ import { describe, expect, it } from '@jest/globals';
 import {
   formatExactDuration,
   formatRelativeTime,
+  formatRoughDuration,
   formatTime,
   fromDateField,
-  startOfDay,
   parseDuration,
+  startOfDay,
   toDateField,
 } from './format.js';
 
@@ -76,4 +77,13 @@ describe('a date field', () => {
     expect(toDateField(at, 'utc')).toBe('2026-07-01T22:02:03');
     expect(fromDateField('2026-07-01T22:02', 'utc')).toBe('2026-07-01T22:02:00.000Z');
   });
+});
+
+it.each([
+  [59_000, '59 s'],
+  [210_000, '3 min'],
+  [5_400_000, '1 h'],
+  [129_600_000, '1 d'],
+])('formats a rough duration of %d ms in one unit', (ms, expected) => {
+  expect(formatRoughDuration(ms)).toBe(expected);
 });

@@ -34,6 +34,10 @@ export const formatDuration = (durationMs: number): string => {
   return `${Math.floor(ms / dayMs)} d${andRest(hours % 24, 'h')}`;
 };
 
+/** Formats a duration in its largest unit, such as `3 min`. */
+export const formatRoughDuration = (durationMs: number): string =>
+  formatDuration(durationMs).split(' ').slice(0, 2).join(' ');
+
 /** Formats a short duration: milliseconds below a second, tenths of seconds below ten. */
 export const formatPreciseDuration = (ms: number): string => {
   if (ms < secondMs) return `${ms} ms`;
@@ -41,10 +45,10 @@ export const formatPreciseDuration = (ms: number): string => {
 };
 
 /** Formats a time relative to now: `5 s ago`, `in 3 min 20 s`, `now`. */
-export const formatRelativeTime = (at: string, nowMs: number): string => {
+export const formatRelativeTime = (at: string, nowMs: number, format = formatDuration): string => {
   const differenceMs = Date.parse(at) - nowMs;
   if (Math.abs(differenceMs) < secondMs) return 'now';
-  return differenceMs < 0 ? `${formatDuration(differenceMs)} ago` : `in ${formatDuration(differenceMs)}`;
+  return differenceMs < 0 ? `${format(differenceMs)} ago` : `in ${format(differenceMs)}`;
 };
 
 const formatters = new Map<string, Intl.DateTimeFormat>();

@@ -8,6 +8,7 @@ import { lazy, Suspense, useEffect } from 'react';
 import { client, errorOf } from '../../api/client.js';
 import { pollIntervalMs, useLive, useLiveUpdates, type LiveState } from '../../api/live/live-updates.js';
 import { sessionEnd } from '../../api/session.js';
+import { AmongQueues } from '../../features/addresses/queue-name.js';
 import { ErrorNotice, FactSkeletons } from '../../features/reads/query-result.js';
 import { formatDuration } from '../../ui/format.js';
 import { keepEarlyKeys, KeyHelp, takeEarlyKeys, useKeyListener } from '../../ui/keys.js';
@@ -134,7 +135,9 @@ export const AppLayout = () => {
         <TopBar isMenuOpen={isMenuOpen} onToggleMenu={menu.toggle} />
         <Navigation onNavigate={menu.close} />
         <main className="app-main" id="main" tabIndex={-1}>
-          <Outlet />
+          <AmongQueues>
+            <Outlet />
+          </AmongQueues>
         </main>
         <DialogHost />
         <EditGuard />

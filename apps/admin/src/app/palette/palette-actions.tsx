@@ -9,20 +9,21 @@ import {
   limits,
   type SuggestedThread,
   type TaskSummary,
-  withoutPackage,
 } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
 import { useLive } from '../../api/live/live-updates.js';
 import { useAllOverrides } from '../../api/overrides.js';
 import { useMissingPermission } from '../../api/session.js';
 import { filterOf, useFirstMatches, useSuggestions } from '../../api/tasks.js';
+import { errorLine } from '../../features/errors/error-text.js';
 import { useKeyResumption } from '../../features/overrides/resume-key.js';
 import { describeError } from '../../features/reads/query-result.js';
 import { taskName } from '../../features/tasks/task-name.js';
 import { taskStatusLabel } from '../../features/tasks/task-status.js';
 import { openKeyHelp } from '../../ui/keys.js';
 import { usePageCommands } from '../../ui/page/page.js';
-import { IsolatedText, showMarks } from '../../ui/text/text.js';
+import { showMarks } from '../../ui/text/direction-marks.js';
+import { IsolatedText } from '../../ui/text/text.js';
 import { setZone, useZone, zoneName } from '../../ui/time/time.js';
 import { navigationItems } from '../layout/navigation.js';
 import {
@@ -110,7 +111,7 @@ const describeTask = (task: FoundTask): string =>
   [
     `Task ${task.id}`,
     `${taskStatusLabel(task)} in ${task.queue}`,
-    withoutPackage((task.rootCause ?? task.error)?.type ?? ''),
+    task.error && errorLine({ error: task.error, rootCause: task.rootCause, headline: task.headline }),
     ...(task.tags ?? []),
   ]
     .filter(Boolean)

@@ -1,8 +1,9 @@
 /** The threads that the palette offers, with their states. */
-import { errorSummary, limits, type StuckReason, type ThreadStrip, withoutPackage } from '@spool/contracts';
+import { limits, type StuckReason, type ThreadStrip } from '@spool/contracts';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { client } from '../../api/client.js';
 import { isThreadNotFound } from '../../api/threads.js';
+import { errorLine } from '../../features/errors/error-text.js';
 import { taskStatusLabel } from '../../features/tasks/task-status.js';
 import { formatCounted } from '../../ui/format.js';
 
@@ -59,6 +60,7 @@ const describeFinished = (queue: string | null): string =>
 const describeStrip = ({
   front,
   rootCause,
+  headline,
   waiting,
   moreWaiting,
   stuck,
@@ -78,7 +80,7 @@ const describeStrip = ({
         ? task && taskStatusLabel(task)
         : reasonWords[stuck.reason],
     task?.type ?? task?.queue ?? queue,
-    cause && [withoutPackage(cause.type ?? ''), errorSummary(cause.message)].filter(Boolean).join(': '),
+    cause && errorLine({ error: cause, headline }),
     behind > 0 && formatCounted(behind, 'task waits', 'tasks wait'),
   ]
     .filter(Boolean)

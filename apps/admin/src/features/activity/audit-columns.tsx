@@ -1,17 +1,26 @@
 import { type AuditActor, type AuditEntry, type AuditTarget, auditTargetLabels } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
-import type { Column } from '../../ui/tables/data-table.js';
-import { Dash, IsolatedText, UntrustedText } from '../../ui/text/text.js';
+import type { CSSProperties, ReactNode } from 'react';
+import type { Column } from '../../ui/tables/columns.js';
+import { Name } from '../../ui/text/name.js';
+import { Dash, UntrustedText } from '../../ui/text/text.js';
 import { RelativeTime } from '../../ui/time/time.js';
 import { QueueLink, TaskLink } from '../addresses/links.js';
 import { describeChange, diffStates } from './audit-text.js';
 
+/** A name behind the word for its kind. The name is cut to the room that the word leaves. */
+const Labelled = ({ label, children }: { readonly label: string; readonly children: ReactNode }) => (
+  <span className="labelled-name" style={{ '--label-width': `${label.length}ch` } as CSSProperties}>
+    {label}
+    {children}
+  </span>
+);
+
 /** The operator, API key or system that acted. */
 export const Actor = ({ actor: { type, name } }: { readonly actor: AuditActor }) => (
-  <span>
-    {type === 'api-key' && 'key '}
-    <IsolatedText title={name} text={name} />
-  </span>
+  <Labelled label={type === 'api-key' ? 'key ' : ''}>
+    <Name text={name} isPlain />
+  </Labelled>
 );
 
 /** The target of an action, as a link where it has a page. */
@@ -26,9 +35,9 @@ export const Target = ({ target: { type, id } }: { readonly target: AuditTarget 
       </Link>
     );
   return (
-    <span>
-      {auditTargetLabels[type]} <UntrustedText text={id} />
-    </span>
+    <Labelled label={`${auditTargetLabels[type]} `}>
+      <Name text={id} />
+    </Labelled>
   );
 };
 
@@ -41,14 +50,16 @@ const Changes = ({ entry: { action, reason, before, after } }: { readonly entry:
 /** The columns of the audit log. */
 export const auditColumns: readonly Column<AuditEntry>[] = [
   { name: 'Time', width: 114, cell: ({ at }) => <RelativeTime at={at} /> },
-  { name: 'Actor', width: 140, cell: ({ actor }) => <Actor actor={actor} /> },
+  { name: 'Actor', namesOf: ({ actor }) => [actor.name], cell: ({ actor }) => <Actor actor={actor} /> },
   { name: 'Action', width: 160, cell: ({ action }) => <span className="untrusted">{action}</span> },
   {
     name: 'Target',
-    width: 170,
+    namesOf: ({ target }) => [target.id],
+    widthBesideName: 66,
+    hasOwnLineOnPhone: true,
     idOf: ({ target: { id } }) => (id !== null && /^\d{1,19}$/.test(id) ? id : null),
     widthBeforeId: 66,
     cell: ({ target }) => <Target target={target} />,
   },
-  { name: 'Changes', showsOnPhone: false, cell: (entry) => <Changes entry={entry} /> },
+  { name: 'Changes', wishedWidth: 480, showsOnPhone: false, cell: (entry) => <Changes entry={entry} /> },
 ];

@@ -3,8 +3,10 @@ import { formatFilterPart, type TaskSummary, type ThreadMember } from '@spool/co
 import { Link } from '@tanstack/react-router';
 import type { KeyboardEventHandler } from 'react';
 import { shortenId } from '../../ui/format.js';
-import type { Column } from '../../ui/tables/data-table.js';
+import type { Column } from '../../ui/tables/columns.js';
+import { Name } from '../../ui/text/name.js';
 import { Dash, UntrustedText } from '../../ui/text/text.js';
+import { QueueName } from './queue-name.js';
 
 interface TaskLinkProps {
   readonly id: string | null;
@@ -53,7 +55,7 @@ export const ThreadLink = ({ threadId, queue = null, onKeyDown }: ThreadLinkProp
       aria-label={threadId}
       onKeyDown={onKeyDown}
     >
-      <UntrustedText text={threadId} />
+      <Name text={threadId} />
     </Link>
   );
 
@@ -62,9 +64,10 @@ interface ThreadRow {
   readonly queue: string | null;
 }
 
-/** A column of threads; flexible without a width. */
+/** A column of threads. */
 export const threadColumn = <Row extends ThreadRow>(options: Partial<Column<Row>> = {}): Column<Row> => ({
   name: 'Thread',
+  namesOf: ({ threadId }) => [threadId],
   cell: ({ threadId, queue }) => <ThreadLink threadId={threadId} queue={queue} />,
   ...options,
 });
@@ -75,16 +78,19 @@ export const QueueLink = ({ queue }: { readonly queue: string | null }) =>
     <Dash />
   ) : (
     <Link to="/queues/$queue" params={{ queue }}>
-      <bdi>{queue}</bdi>
+      <QueueName queue={queue} />
     </Link>
   );
 
-/** A column of queues, which a phone does not show. */
-export const queueColumn = <Row extends { readonly queue: string | null }>(width: number): Column<Row> => ({
+/** A column of queues. By default a phone does not show it. */
+export const queueColumn = <Row extends { readonly queue: string | null }>(
+  options: Partial<Column<Row>> = {},
+): Column<Row> => ({
   name: 'Queue',
-  width,
+  namesOf: ({ queue }) => [queue],
   showsOnPhone: false,
   cell: ({ queue }) => <QueueLink queue={queue} />,
+  ...options,
 });
 
 /** Links from tags to all their tasks. */

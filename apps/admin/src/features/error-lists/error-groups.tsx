@@ -1,8 +1,9 @@
 import type { DeadTaskGroup, DeadTaskGroupStatus } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { formatCount } from '../../ui/format.js';
-import { countColumn, DataTable, timeColumn, type Column } from '../../ui/tables/data-table.js';
-import { ErrorCause } from '../errors/error-cause.js';
+import { countColumn, timeColumn, type Column } from '../../ui/tables/columns.js';
+import { DataTable } from '../../ui/tables/data-table.js';
+import { ErrorCause, errorColumnOf } from '../errors/error-cause.js';
 import { StatusBadge, type TaskStatus } from '../tasks/task-status.js';
 import '../../ui/charts/charts.css';
 
@@ -58,15 +59,14 @@ export const GroupStatusBadge = ({ status }: { readonly status: DeadTaskGroupSta
 );
 
 const columns: readonly Column<DeadTaskGroup>[] = [
-  {
-    name: 'Error',
-    hasTwoLines: true,
-    cell: ({ errorType, message, rootCause, queue, group }) => (
+  errorColumnOf(
+    ({ errorType, message, rootCause, headline, queue, group }) => (
       <Link to="/dlq" search={{ queue, group }} title={message}>
-        <ErrorCause compact error={{ type: errorType, message }} rootCause={rootCause} />
+        <ErrorCause compact error={{ type: errorType, message }} rootCause={rootCause} headline={headline} />
       </Link>
     ),
-  },
+    { hasTwoLines: true, hasOwnLineOnPhone: false },
+  ),
   {
     name: 'Last 24 h',
     width: 104,

@@ -6,6 +6,7 @@ export interface ErrorRow {
   readonly queue: string;
   readonly error: RecentError['error'];
   readonly rootCause: RootCause | undefined;
+  readonly headline: string | undefined;
   readonly group: DeadTaskGroup | undefined;
   /** Null if none is recorded for the last day. */
   readonly attempts: number | null;
@@ -21,6 +22,7 @@ const rowOfGroup = (group: DeadTaskGroup): ErrorRow => ({
   queue: group.queue,
   error: { type: group.errorType, message: group.message },
   rootCause: group.rootCause,
+  headline: group.headline,
   group,
   attempts: null,
   dead: group.count,
@@ -58,7 +60,7 @@ export const errorRowsOf = (
       listed.reduce((sum, one) => sum + (one.queue === queue ? one.count : 0), 0);
   const rows = new Map(listed.map(rowOfGroup).map((row) => [row.key, row]));
   for (const one of recent) {
-    const { queue, error, rootCause, taskId, firstAt, lastAt } = one;
+    const { queue, error, rootCause, headline, taskId, firstAt, lastAt } = one;
     const key = keyOf(one, listed);
     const dead = hasAllDeadOf(queue) ? 0 : null;
     const first = {
@@ -66,6 +68,7 @@ export const errorRowsOf = (
       queue,
       error,
       rootCause,
+      headline,
       group: undefined,
       attempts: null,
       dead,

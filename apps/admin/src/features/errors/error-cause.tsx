@@ -1,20 +1,13 @@
-import { errorSummary, parseTrace, type RootCause, rootCauseOf, withoutPackage } from '@spool/contracts';
+import { errorSummary, parseTrace, rootCauseOf, withoutPackage, type RootCause } from '@spool/contracts';
 import { useMemo, useState } from 'react';
 import { CopyText } from '../../ui/buttons/buttons.js';
+import type { Column } from '../../ui/tables/columns.js';
 import { IsolatedText, UntrustedBlock } from '../../ui/text/text.js';
+import { shownHeadline, shortTypeOf, type ListedError, type ReportedError } from './error-text.js';
 import { StackTrace } from './stack-trace.js';
 import './error-cause.css';
 
-interface ReportedError {
-  readonly type: string | null;
-  readonly message: string;
-  readonly stack?: string | undefined;
-}
-
-interface ErrorCauseProps {
-  readonly error: ReportedError;
-  /** The root cause that the service found. Without it, the stack is searched. */
-  readonly rootCause?: RootCause | undefined;
+interface ErrorCauseProps extends ListedError {
   /** Two lines for a row, without controls, so that it can be inside a link. */
   readonly compact?: boolean;
   /** Like `compact`, in one line. */
@@ -22,12 +15,17 @@ interface ErrorCauseProps {
 }
 
 interface Cause extends RootCause {
+  readonly headline: string;
   readonly isOneOfSeveral: boolean;
 }
 
-const findCause = ({ type, message, stack }: ReportedError, known: RootCause | undefined): Cause => {
-  const [chain, ...others] = parseTrace(stack ?? '').chains;
-  return { ...(known ?? rootCauseOf({ type, message }, chain)), isOneOfSeveral: others.length > 0 };
+const findCause = ({ error, rootCause, headline }: ListedError): Cause => {
+  const [chain, ...others] = parseTrace(error.stack ?? '').chains;
+  return {
+    ...(rootCause ?? rootCauseOf(error, chain)),
+    headline: shownHeadline({ error, rootCause, headline }),
+    isOneOfSeveral: others.length > 0,
+  };
 };
 
 const functionsOf = (cause: Cause): string =>
@@ -35,32 +33,34 @@ const functionsOf = (cause: Cause): string =>
     .flatMap((name) => (name === undefined ? [] : withoutPackage(name)))
     .join(' from ');
 
-const phoneTypeCharacters = 12;
-
-const CauseLine = ({ cause }: { readonly cause: Cause }) => {
-  const shortType = withoutPackage(cause.type ?? '');
-  const isLong = shortType.length > phoneTypeCharacters && cause.message !== '';
-  const text = [errorSummary(cause.message), functionsOf(cause) || cause.place].filter(Boolean).join(' · ');
+/** An error for a row: why it happened, and then more quietly its class and its function. */
+const CauseLines = ({ cause }: { readonly cause: Cause }) => {
+  const type = shortTypeOf(cause.type ?? '');
+  const headline = cause.headline || type;
+  const where = functionsOf(cause) || (cause.place ?? '');
+  const origin = [headline === type ? '' : type, where && `in ${where}`].filter(Boolean).join(' ');
   return (
     <>
-      {cause.type !== null && (
-        <>
-          <IsolatedText
-            className={isLong ? 'untrusted long-error-type' : 'untrusted'}
-            title={cause.type}
-            text={shortType}
-          />{' '}
-        </>
+      <IsolatedText className="error-headline" title={headline} text={headline} />{' '}
+      {origin !== '' && (
+        <IsolatedText
+          className="error-origin faint"
+          title={[cause.type, where].filter(Boolean).join(' in ')}
+          text={origin}
+        />
       )}
-      <IsolatedText className="faint" title={text} text={text} />
     </>
   );
 };
 
-const CauseLines = ({ cause, where }: { readonly cause: Cause; readonly where: string }) => {
+/** An error for a page: its headline, unless the message begins with the same words, then its class, its place and its message. */
+const CauseDetails = ({ cause, where }: { readonly cause: Cause; readonly where: string }) => {
   const message = errorSummary(cause.message);
+  const [beginning = ''] = cause.headline.split(' … ');
+  const hasHeadline = !message.replaceAll(/\s+/g, ' ').startsWith(beginning);
   return (
     <>
+      {hasHeadline && <IsolatedText className="error-cause-headline" text={cause.headline} />}{' '}
       {(cause.type !== null || where !== '') && (
         <span className="error-cause-origin">
           {cause.type !== null && (
@@ -93,7 +93,7 @@ const CauseBlock = ({ error, cause }: { readonly error: ReportedError; readonly 
   const isCut = message.length > wholeMessageCharacters || errorSummary(message) !== message;
   return (
     <div className="error-cause">
-      <CauseLines cause={cause} where={where} />
+      <CauseDetails cause={cause} where={where} />
       {cause.isOneOfSeveral && <p className="faint">This is the first of several root causes.</p>}
       {isWrapped && (
         <p className="faint error-cause-wrapper">
@@ -122,19 +122,37 @@ const CauseBlock = ({ error, cause }: { readonly error: ReportedError; readonly 
 /** Stands in a row for the error that the top of its view shows. */
 export const ErrorAbove = () => <span className="faint">The error above</span>;
 
-/** An error by its root cause: the type and the function, the message below, and the trace on request. */
-export const ErrorCause = ({ error, rootCause, compact = false, inline = false }: ErrorCauseProps) => {
+/** An error by its root cause. A row leads with the headline, and a page also has the message and the trace. */
+export const ErrorCause = ({
+  error,
+  rootCause,
+  headline,
+  compact = false,
+  inline = false,
+}: ErrorCauseProps) => {
   const { type, message, stack } = error;
   const cause = useMemo(
-    () => findCause({ type, message, stack }, rootCause),
-    [type, message, stack, rootCause],
+    () => findCause({ error: { type, message, stack }, rootCause, headline }),
+    [type, message, stack, rootCause, headline],
   );
-  if (inline) return <CauseLine cause={cause} />;
+  if (inline) return <CauseLines cause={cause} />;
   return compact ? (
-    <span className="error-cause" data-compact>
-      <CauseLines cause={cause} where={functionsOf(cause) || (cause.place ?? '')} />
+    <span className="error-lines">
+      <CauseLines cause={cause} />
     </span>
   ) : (
     <CauseBlock error={error} cause={cause} />
   );
 };
+
+/** A column of errors. It asks for the room of a headline, which a phone can give only in a line of its own. */
+export const errorColumnOf = <Row,>(
+  cell: Column<Row>['cell'],
+  options: Partial<Column<Row>> = {},
+): Column<Row> => ({
+  name: 'Error',
+  wishedWidth: 480,
+  hasOwnLineOnPhone: true,
+  cell,
+  ...options,
+});

@@ -1,4 +1,5 @@
-import { IsolatedText, showMarks } from '../../ui/text/text.js';
+import { showMarks } from '../../ui/text/direction-marks.js';
+import { IsolatedText } from '../../ui/text/text.js';
 import './sample-messages.css';
 
 interface SampleMessagesProps {

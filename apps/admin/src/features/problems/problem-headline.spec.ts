@@ -6,6 +6,16 @@ it.each([
     'An error is rising: 32 dead tasks · HTTP_401',
     { kind: 'rising-error', numbers: { recentDeaths: 92, deadTasks: 32 }, message: 'x Last error: HTTP_401' },
   ],
+  [
+    'An error is rising: 32 dead tasks · 503 · Clearing is closed · Unavailable',
+    {
+      kind: 'rising-error',
+      numbers: { deadTasks: 32 },
+      headline: '503 · Clearing is closed',
+      errorType: 'org.acme.HttpException$Unavailable',
+      message: 'x Last error: y',
+    },
+  ],
   ['19 threads are held: by dead tasks', { kind: 'held-threads', numbers: { threads: 19, deaths: 19 } }],
   [
     'Threads are blocked: at least 900 tasks wait behind a hold in shipping',

@@ -1,5 +1,6 @@
 import { lastErrorWords, type HealthProblem, type HealthProblemKind, withoutPackage } from '@spool/contracts';
 import { formatCount, formatCounted, formatDuration } from '../../ui/format.js';
+import { shortTypeOf } from '../errors/error-text.js';
 
 /** What is wrong in a few words, and its most telling facts. Together they have one figure. */
 type Headline = readonly [title: string, facts: string];
@@ -9,8 +10,9 @@ type Writer = (number: (name: string) => number, problem: HealthProblem) => Head
 const tasks = (count: number): string => formatCounted(count, 'task');
 const waiting = (count: number): string => formatCounted(count, 'task waits', 'tasks wait');
 
-const lastErrorOf = ({ message }: HealthProblem): string =>
-  message.split(lastErrorWords).slice(1).join(lastErrorWords);
+/** The headline of the error that a problem is about; empty for none. An older replica has it only in the message. */
+const errorOf = ({ headline, message }: HealthProblem): string =>
+  headline ?? withoutPackage(message.split(lastErrorWords).slice(1).join(lastErrorWords));
 
 const atLeast = ({ isAtLeast }: HealthProblem): string => (isAtLeast === true ? 'at least ' : '');
 
@@ -64,7 +66,7 @@ const writers: Readonly<Record<HealthProblemKind, Writer>> = {
   'rising-error': (n, problem) => [
     'An error is rising',
     // Only the message names an error without a type.
-    lastErrorOf(problem) === '' ? '' : formatCounted(n('deadTasks'), 'dead task'),
+    errorOf(problem) === '' ? '' : formatCounted(n('deadTasks'), 'dead task'),
   ],
   'stopped-operation': (n, problem) => [
     'An operation has stopped',
@@ -108,11 +110,14 @@ const writers: Readonly<Record<HealthProblemKind, Writer>> = {
   },
 };
 
-/** A problem in one line, beside the name of its queue. */
+/** A problem in few words. `detail` is what follows the title in a single line, beside the name of the queue. */
 export const headlineOf = (problem: HealthProblem) => {
   // A newer replica can report a kind that this console does not know.
-  if (!Object.hasOwn(writers, problem.kind)) return { title: 'Problem', detail: problem.message };
+  if (!Object.hasOwn(writers, problem.kind))
+    return { title: 'Problem', facts: '', error: '', detail: problem.message };
   const [title, facts] = writers[problem.kind]((name) => problem.numbers[name] ?? 0, problem);
-  const detail = [facts, withoutPackage(lastErrorOf(problem))].filter((part) => part !== '').join(' · ');
-  return { title, detail: detail || problem.message };
+  const error = errorOf(problem);
+  const type = shortTypeOf(problem.errorType ?? '');
+  const detail = [facts, error, error === '' ? '' : type].filter((part) => part !== '').join(' · ');
+  return { title, facts, error, detail: detail || problem.message };
 };

@@ -13,8 +13,10 @@ import { formatCounted } from '../../ui/format.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import { TaskLink } from '../addresses/links.js';
 import { AuthoredText } from '../reads/authored-text.js';
+import { ErrorProblem } from './error-problem.js';
 import { writeOutagesOf } from './problem-count.js';
 import { type ProblemLine } from './problem-groups.js';
+import { headlineOf } from './problem-headline.js';
 import { targetOf } from './problem-target.js';
 import './problem-list.css';
 
@@ -40,13 +42,19 @@ const ProblemItem = ({ severity, harm, children }: ProblemItemProps) => (
 
 interface ProblemListProps {
   readonly lines: readonly ProblemLine[];
+  /** The queue that is named above the list, and which its rows need not repeat. */
+  readonly queue?: string | undefined;
   /** Whether the link of a problem would lead to the page that shows it. */
   readonly isHere?: (problem: HealthProblem) => boolean;
   readonly actionOf?: (problem: HealthProblem) => ReactNode;
 }
 
-const keyOf = ({ kind, queue, subject, taskId, severity }: HealthProblem): string =>
-  `${kind} ${queue} ${subject.id} ${taskId ?? ''} ${severity}`;
+/** The task of an error changes with every failure, which must not close the message or the fold of its problem. */
+const keyOf = (problem: HealthProblem): string => {
+  const { kind, queue, subject, taskId, severity } = problem;
+  const task = headlineOf(problem).error === '' ? taskId : null;
+  return `${kind} ${queue} ${subject.id} ${task ?? ''} ${severity}`;
+};
 
 const lineOf = (problem: HealthProblem): ProblemLine => ({
   problem,
@@ -60,34 +68,54 @@ const relatedText = (related: readonly HealthProblem[]): string => {
   return `${formatCounted(related.length, 'related problem')}: ${[...kinds].join(', ')}`;
 };
 
-/** Problems as sentences that lead to their subjects. Those with one cause are folded under it. */
+interface ProblemContentProps extends Omit<ProblemListProps, 'lines'> {
+  readonly line: ProblemLine;
+}
+
+/** A problem as its message. The message of an error is too long for a list, and waits behind a row. */
+const ProblemContent = ({ line: { problem, recurrences }, queue, ...options }: ProblemContentProps) => {
+  const isHere = options.isHere?.(problem) === true;
+  const action = options.actionOf?.(problem);
+  const isOfError = headlineOf(problem).error !== '';
+  const message = (
+    <>
+      {isHere || isOfError ? <AuthoredText text={problem.message} /> : <ProblemLink problem={problem} />}
+      {recurrences.map((recurrence) => (
+        <ProblemLink key={keyOf(recurrence)} problem={recurrence} />
+      ))}
+      {problem.taskId !== null && (
+        <span className="faint">
+          Task <TaskLink id={problem.taskId} />
+        </span>
+      )}
+      {!isOfError && action}
+    </>
+  );
+  if (!isOfError) return message;
+  const row = {
+    problem,
+    isHere,
+    action,
+    hasRecurred: recurrences.length > 0,
+    showsQueue: problem.queue !== queue,
+  };
+  return <ErrorProblem {...row}>{message}</ErrorProblem>;
+};
+
+/** Problems that lead to their subjects. Those with one cause are folded under it. */
 export const ProblemList = ({ lines, ...options }: ProblemListProps) => (
   <ul className="problem-list">
-    {lines.map(({ problem, severity, related, recurrences }) => (
-      // The task of an outage changes with every failure, which must not close its fold.
+    {lines.map((line) => (
       <ProblemItem
-        key={related.length > 0 ? problem.group : keyOf(problem)}
-        severity={severity}
-        harm={harmOf({ problem, severity, related })}
+        key={line.related.length > 0 ? line.problem.group : keyOf(line.problem)}
+        severity={line.severity}
+        harm={harmOf(line)}
       >
-        {options.isHere?.(problem) === true ? (
-          <AuthoredText text={problem.message} />
-        ) : (
-          <ProblemLink problem={problem} />
-        )}
-        {recurrences.map((recurrence) => (
-          <ProblemLink key={keyOf(recurrence)} problem={recurrence} />
-        ))}
-        {problem.taskId !== null && (
-          <span className="faint">
-            Task <TaskLink id={problem.taskId} />
-          </span>
-        )}
-        {options.actionOf?.(problem)}
-        {related.length > 0 && (
+        <ProblemContent line={line} {...options} />
+        {line.related.length > 0 && (
           <details className="problem-fold">
-            <summary>{relatedText(related)}</summary>
-            <ProblemList lines={related.map(lineOf)} {...options} />
+            <summary>{relatedText(line.related)}</summary>
+            <ProblemList lines={line.related.map(lineOf)} {...options} />
           </details>
         )}
       </ProblemItem>

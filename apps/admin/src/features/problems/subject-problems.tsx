@@ -38,7 +38,9 @@ export const SubjectProblems = ({ subject, except = [] }: SubjectProblemsProps) 
   return (
     <section className="subject-problems" aria-label="Problems">
       <WriteOutages problems={data} />
-      {own.length > 0 && <ProblemList lines={linesOf(own)} isHere={isHere} />}
+      {own.length > 0 && (
+        <ProblemList lines={linesOf(own)} queue={isQueue ? subject.id : undefined} isHere={isHere} />
+      )}
     </section>
   );
 };

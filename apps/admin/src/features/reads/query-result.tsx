@@ -4,7 +4,7 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { isUnreachable } from '../../api/live/live-updates.js';
 import { formatDuration } from '../../ui/format.js';
-import { showMarks } from '../../ui/text/text.js';
+import { showMarks } from '../../ui/text/direction-marks.js';
 import { useAgeMs } from '../../ui/time/time.js';
 
 /** Returns the message of an error; the messages of its fields, if it has any. */

@@ -1,6 +1,7 @@
 import { formatFilter, parseFilter, type FilterPart, type PayloadMatch } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
-import { IsolatedText, showMarks, UntrustedText } from '../../ui/text/text.js';
+import { showMarks } from '../../ui/text/direction-marks.js';
+import { IsolatedText, UntrustedText } from '../../ui/text/text.js';
 import './payload-search.css';
 import '../../ui/forms/filters.css';
 

@@ -22,7 +22,9 @@ import { IconBookmark, IconFilter, IconTrash } from '@tabler/icons-react';
 import { useState, type KeyboardEvent } from 'react';
 import { useDeleteView, useSaveView, useViews } from '../../api/tasks.js';
 import { PopoverAction, PopoverList } from '../../ui/forms/popover-list.js';
+import { Name } from '../../ui/text/name.js';
 import { IsolatedText } from '../../ui/text/text.js';
+import { QueueName } from '../addresses/queue-name.js';
 import { showFailure, showSuccess, showUndoable } from '../changes/toasts.js';
 import { describeError, PartResult } from '../reads/query-result.js';
 import '../../ui/forms/filters.css';
@@ -131,8 +133,10 @@ const Chip = ({ part, issue, onRemove }: ChipProps) => (
       tabIndex: 0,
     }}
   >
-    {part.key !== '' && <span className="filter-key">{part.key}:</span>}
-    <IsolatedText text={part.value} />
+    <span className="phrase">
+      {part.key !== '' && <span className="filter-key">{part.key}:</span>}
+      {part.key === 'queue' ? <QueueName queue={part.value} /> : <Name text={part.value} isPlain />}
+    </span>
   </Pill>
 );
 
@@ -160,7 +164,12 @@ export const FilterBar = ({ label, placeholder, value, onChange, fields, issues 
   };
   return (
     <search className="filter-bar" aria-label={label}>
-      <Combobox store={combobox} onOptionSubmit={select} position="bottom-start" width={320}>
+      <Combobox
+        store={combobox}
+        onOptionSubmit={select}
+        position="bottom-start"
+        width="min(520px, 100vw - 32px)"
+      >
         <Combobox.DropdownTarget>
           <PillsInput leftSection={<IconFilter size={14} aria-hidden />} size="sm">
             <Pill.Group>

@@ -2,9 +2,9 @@ import { Button } from '@mantine/core';
 import type { TaskAttempt, TaskDetail, TaskError } from '@spool/contracts';
 import { useMemo, useState, type ReactNode } from 'react';
 import { formatPreciseDuration } from '../../ui/format.js';
-import { actionsColumn, DataTable, timeColumn, type Column } from '../../ui/tables/data-table.js';
-import { UntrustedText } from '../../ui/text/text.js';
-import { ErrorAbove, ErrorCause } from '../errors/error-cause.js';
+import { actionsColumn, nameColumn, timeColumn, type Column } from '../../ui/tables/columns.js';
+import { DataTable } from '../../ui/tables/data-table.js';
+import { ErrorAbove, ErrorCause, errorColumnOf } from '../errors/error-cause.js';
 import { StackTrace } from '../errors/stack-trace.js';
 import { lastErrorOf } from '../tasks/task-error.js';
 
@@ -39,18 +39,11 @@ const durationOf = ({ startedAt, endedAt }: TaskAttempt): string =>
 const factColumns: readonly Column<AttemptRow>[] = [
   { name: 'Attempt', width: 70, cell: ({ attempt }) => attempt },
   { name: 'Outcome', width: 90, cell: ({ outcome }) => outcome ?? 'running' },
-  {
-    name: 'Worker',
-    width: 150,
-    showsOnPhone: false,
-    cell: ({ workerId }) => <UntrustedText text={workerId} />,
-  },
-  {
-    name: 'Error',
-    hasTwoLines: true,
-    cell: ({ error, repetition }) =>
-      error !== undefined && (repetition ?? <ErrorCause compact error={error} />),
-  },
+  nameColumn('Worker', ({ workerId }) => workerId, { showsOnPhone: false }),
+  errorColumnOf(
+    ({ error, repetition }) => error !== undefined && (repetition ?? <ErrorCause compact error={error} />),
+    { hasTwoLines: true },
+  ),
   { name: 'Took', width: 80, align: 'end', showsOnPhone: false, cell: durationOf },
   timeColumn('Started', ({ startedAt }) => startedAt, { showsOnPhone: false, showsWhenNarrow: true }),
 ];

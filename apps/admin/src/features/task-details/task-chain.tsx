@@ -4,7 +4,8 @@ import { useState } from 'react';
 import { useChain } from '../../api/tasks.js';
 import { formatCount, formatCounted } from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
-import { DataTable, type Column } from '../../ui/tables/data-table.js';
+import { nameColumn, type Column } from '../../ui/tables/columns.js';
+import { DataTable } from '../../ui/tables/data-table.js';
 import { Dash, UntrustedText } from '../../ui/text/text.js';
 import { QueueLink, TaskLink } from '../addresses/links.js';
 import { PartResult } from '../reads/query-result.js';
@@ -54,11 +55,10 @@ const columnsOf = (ownId: string): Column<ChainStep>[] => [
         <TaskLink id={id} />
       ),
   },
-  {
-    name: 'Type',
-    cell: ({ task }) => (typeof task?.type === 'string' ? <UntrustedText text={task.type} /> : <Dash />),
-  },
-  { name: 'Queue', cell: ({ task }) => <QueueLink queue={task?.queue ?? null} /> },
+  nameColumn('Type', ({ task }) => task?.type, { hasOwnLineOnPhone: true }),
+  nameColumn('Queue', ({ task }) => task?.queue, {
+    cell: ({ task }) => <QueueLink queue={task?.queue ?? null} />,
+  }),
   {
     name: 'State',
     width: 116,

@@ -1,9 +1,9 @@
 import type { FoundTask, TaskFilter, TaskSummary } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
-import { timeColumn, type Column } from '../../ui/tables/data-table.js';
-import { Dash, UntrustedText } from '../../ui/text/text.js';
+import { ageColumn, nameColumn, timeColumn, type Column } from '../../ui/tables/columns.js';
+import { Dash } from '../../ui/text/text.js';
 import { queueColumn, threadColumn } from '../addresses/links.js';
-import { ErrorCause } from '../errors/error-cause.js';
+import { ErrorCause, errorColumnOf } from '../errors/error-cause.js';
 import { PayloadExcerpt } from '../search/payload-search.js';
 import { BriefTaskBadge } from './task-status.js';
 
@@ -15,7 +15,7 @@ const OpenLink = ({ id }: { readonly id: string }) => (
 
 const task: Column<TaskSummary> = {
   name: 'Task',
-  width: 92,
+  width: 64,
   idOf: ({ id }) => id,
   cell: ({ id }) => <OpenLink id={id} />,
 };
@@ -26,11 +26,7 @@ const state: Column<TaskSummary> = {
 };
 
 /** The type of a task. */
-export const typeColumn: Column<TaskSummary> = {
-  name: 'Type',
-  showsOnPhone: false,
-  cell: ({ type }) => (type === null ? <Dash /> : <UntrustedText text={type} />),
-};
+export const typeColumn = nameColumn<TaskSummary>('Type', ({ type }) => type, { showsOnPhone: false });
 
 /** The attempts that a task has used. */
 export const attemptColumn: Column<TaskSummary> = {
@@ -42,14 +38,18 @@ export const attemptColumn: Column<TaskSummary> = {
 };
 
 /** The latest error of a task. */
-export const errorColumn: Column<TaskSummary> = {
-  name: 'Error',
-  cell: ({ error, rootCause }) =>
-    error === undefined ? <Dash /> : <ErrorCause inline error={error} rootCause={rootCause} />,
-};
+export const errorColumn = errorColumnOf<TaskSummary>(({ error, rootCause, headline }) =>
+  error === undefined ? (
+    <Dash />
+  ) : (
+    <ErrorCause inline error={error} rootCause={rootCause} headline={headline} />
+  ),
+);
 
 const payload: Column<FoundTask> = {
   name: 'Payload',
+  wishedWidth: 400,
+  hasOwnLineOnPhone: true,
   cell: ({ payloadMatch }) => payloadMatch !== undefined && <PayloadExcerpt match={payloadMatch} />,
 };
 const scheduled = timeColumn<TaskSummary>('Scheduled', ({ scheduledAt }) => scheduledAt, {
@@ -60,23 +60,22 @@ const enqueued = timeColumn<TaskSummary>('Enqueued', ({ enqueuedAt }) => enqueue
 const usual = [
   task,
   state,
-  queueColumn<TaskSummary>(130),
+  queueColumn<TaskSummary>(),
   { ...typeColumn, showsWhenNarrow: true },
-  threadColumn<TaskSummary>(),
+  threadColumn<TaskSummary>({ hasOwnLineOnPhone: true }),
   attemptColumn,
   scheduled,
   enqueued,
 ];
 
 /** These leave the remaining width to an error or a payload. */
-const compact = [
-  task,
-  state,
-  queueColumn<TaskSummary>(110),
-  { ...typeColumn, width: 120 },
-  threadColumn<TaskSummary>({ width: 130, showsOnPhone: false }),
+const compact = [task, state, queueColumn<TaskSummary>(), typeColumn, threadColumn<TaskSummary>()];
+const withError = [
+  ...compact,
+  errorColumn,
+  attemptColumn,
+  ageColumn<TaskSummary>('Scheduled', ({ scheduledAt }) => scheduledAt, { showsOnPhone: false }),
 ];
-const withError = [...compact, errorColumn, attemptColumn, scheduled];
 const withExpiry = [
   ...usual.filter((column) => column !== scheduled && column !== enqueued),
   { ...enqueued, showsOnPhone: false },

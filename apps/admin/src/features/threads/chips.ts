@@ -1,7 +1,7 @@
 import type { OneStrip, StripTask, ThreadStrip } from '@spool/contracts';
 import { formatCount, formatDuration, formatRelativeTime, minuteMs, shortenId } from '../../ui/format.js';
+import type { Shorten } from '../../ui/text/short-names.js';
 import type { TaskStatus } from '../tasks/task-status.js';
-import type { Shorten } from './short-names.js';
 
 export type DrawnStrip = ThreadStrip & Pick<OneStrip, 'outside'>;
 

@@ -23,7 +23,9 @@ import {
   shortenId,
 } from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
-import { IsolatedText, showMarks, UntrustedText } from '../../ui/text/text.js';
+import { showMarks } from '../../ui/text/direction-marks.js';
+import { shortenerOf, type Shorten } from '../../ui/text/short-names.js';
+import { IsolatedText, UntrustedText } from '../../ui/text/text.js';
 import { AbsoluteTime, useNow, useZone, zoneName } from '../../ui/time/time.js';
 import { TaskLink } from '../addresses/links.js';
 import { ErrorCause } from '../errors/error-cause.js';
@@ -40,7 +42,6 @@ import {
   type RunBar,
 } from './run-bars.js';
 import { lengthOf, scaleOf, type RunScale } from './run-scale.js';
-import { shortenerOf, type Shorten } from './short-names.js';
 import {
   describeOutcome,
   describeOvertake,
@@ -427,7 +428,7 @@ const RunFacts = ({ run, showsError }: { readonly run: ThreadRun; readonly shows
       </span>
       {showsError && error !== undefined && (
         <span className="run-error">
-          <ErrorCause inline error={error} rootCause={run.rootCause} />
+          <ErrorCause inline error={error} rootCause={run.rootCause} headline={run.headline} />
         </span>
       )}
     </p>

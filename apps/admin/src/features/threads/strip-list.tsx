@@ -3,9 +3,11 @@ import type { ThreadStrip } from '@spool/contracts';
 import { useMemo, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import { keyOfThread } from '../../api/threads.js';
 import { useKeyCommands } from '../../ui/keys.js';
+import { Neighbours } from '../../ui/text/name.js';
+import { cutAmong, shortenerOf, type Shorten } from '../../ui/text/short-names.js';
 import { ThreadLink } from '../addresses/links.js';
+import { InQueue } from '../addresses/queue-name.js';
 import { namesOf } from './chips.js';
-import { shortenerOf, type Shorten } from './short-names.js';
 import { useSteadyRows, type StripRow } from './steady-rows.js';
 import { frontOf, StripStatus } from './strip-status.js';
 import { Strip } from './strip.js';
@@ -17,7 +19,7 @@ const toneOf = ({ strip, isGone }: StripRow): string => {
   return frontOf(strip)?.state === 'DEAD' ? 'dead' : 'stuck';
 };
 
-/** Three lines of the column. A longer id is cut in its middle. */
+/** Three lines of the column. A longer id is cut to one line. */
 const maxWholeId = 60;
 
 /** `j` and `k` focus the id of a thread, so the arrow keys lead from there into its strip. */
@@ -27,15 +29,18 @@ const enterStrip = (event: KeyboardEvent<HTMLElement>): void => {
   event.currentTarget.closest('tr')?.querySelector<HTMLElement>('.chip[tabindex="0"]')?.focus();
 };
 
+const otherNamesOf = (strip: ThreadStrip): string[] =>
+  [strip.threadId, frontOf(strip)?.lease?.workerId].flatMap((name) => name ?? []);
+
 /** The longest name that the narrow column of the fronts holds. */
 const maxNarrowName = 15;
 
 /** Nothing is known of a thread that has left the list, so its row keeps only the id. */
 const Row = ({ strip, isGone, shorten }: StripRow & { readonly shorten: Shorten }) => (
   <tr className="strip-row" data-tone={toneOf({ strip, isGone })}>
-    <td className="strip-thread" data-whole={strip.threadId.length <= maxWholeId}>
+    <td className={strip.threadId.length > maxWholeId ? 'strip-thread cuts-names' : 'strip-thread'}>
       <ThreadLink threadId={strip.threadId} queue={strip.queue} onKeyDown={enterStrip} />
-      {strip.queue !== null && <div className="faint">in {strip.queue}</div>}
+      {strip.queue !== null && <InQueue queue={strip.queue} />}
     </td>
     <td className="strip-cell">
       {isGone ? (
@@ -64,6 +69,7 @@ export const StripList = ({ pages, emptyText }: StripListProps) => {
   const { rows, unlisted, moreStuck, putInOrder } = useSteadyRows(pages, list);
   const names = useMemo(() => namesOf(pages.flat()), [pages]);
   const shorten = useMemo(() => shortenerOf(names), [names]);
+  const cutName = useMemo(() => cutAmong([...names, ...pages.flat().flatMap(otherNamesOf)]), [names, pages]);
   const move = (by: number): void => {
     const shown = [...(list?.querySelectorAll('.strip-row') ?? [])];
     const at = shown.findIndex((row) => row.contains(document.activeElement));
@@ -105,9 +111,11 @@ export const StripList = ({ pages, emptyText }: StripListProps) => {
             </tr>
           </thead>
           <tbody>
-            {rows.map((row) => (
-              <Row key={keyOfThread(row.strip)} {...row} shorten={shorten} />
-            ))}
+            <Neighbours value={cutName}>
+              {rows.map((row) => (
+                <Row key={keyOfThread(row.strip)} {...row} shorten={shorten} />
+              ))}
+            </Neighbours>
           </tbody>
         </table>
       )}

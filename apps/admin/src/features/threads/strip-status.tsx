@@ -1,9 +1,12 @@
 import type { OverrideTerms, StuckReason, TaskSummary, ThreadStrip } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
+import type { ReactNode } from 'react';
 import { formatDuration } from '../../ui/format.js';
+import { Name } from '../../ui/text/name.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import { useNow } from '../../ui/time/time.js';
 import { visibleTask } from '../addresses/links.js';
+import { QueueName } from '../addresses/queue-name.js';
 import { ErrorCause } from '../errors/error-cause.js';
 import { describeAuthor, describeKeyPause } from '../overrides/override-text.js';
 import { AuthoredText } from '../reads/authored-text.js';
@@ -48,16 +51,27 @@ export const StuckHeadline = ({ strip }: StripProps) => {
   );
 };
 
-const describeStuck = (reason: Exclude<StuckReason, 'held'>, { queue, type, lease }: TaskSummary): string =>
-  ({
+const describeStuck = (
+  reason: Exclude<StuckReason, 'held'>,
+  { queue, type, lease }: TaskSummary,
+): ReactNode => {
+  const queueName = <QueueName queue={queue} />;
+  const worker = lease === undefined ? 'its worker' : <Name text={lease.workerId} isPlain />;
+  const typeName = type === null ? 'tasks without a type' : <Name text={type} isPlain />;
+  return {
     retry: 'The tasks wait behind a retry.',
-    'long-run': `The run on ${lease?.workerId ?? 'its worker'} takes unusually long.`,
-    paused: `Queue ${queue} is paused.`,
-    'open-breaker': `The breaker of ${queue} is open.`,
-    'no-workers': `Queue ${queue} has no worker.`,
-    'no-worker-for-type': `No worker of ${queue} takes ${type ?? 'tasks without a type'}.`,
-    ready: `The task is ready in queue ${queue}.`,
-  })[reason];
+    'long-run': <>The run on {worker} takes unusually long.</>,
+    paused: <>Queue {queueName} is paused.</>,
+    'open-breaker': <>The breaker of {queueName} is open.</>,
+    'no-workers': <>Queue {queueName} has no worker.</>,
+    'no-worker-for-type': (
+      <>
+        No worker of {queueName} takes {typeName}.
+      </>
+    ),
+    ready: <>The task is ready in queue {queueName}.</>,
+  }[reason];
+};
 
 const describeOverride = (
   { obstacle }: ThreadStrip,
@@ -75,10 +89,12 @@ const reasonOf = (strip: ThreadStrip): StuckReason | undefined => {
 };
 
 const Cause = ({ strip }: StripProps) => {
-  const { hold, rootCause } = strip;
+  const { hold, rootCause, headline } = strip;
   const reason = reasonOf(strip);
   const front = frontOf(strip);
-  const error = front?.error && <ErrorCause error={front.error} rootCause={rootCause} inline />;
+  const error = front?.error && (
+    <ErrorCause error={front.error} rootCause={rootCause} headline={headline} inline />
+  );
   if (front?.state === 'DEAD') return error;
   if (hold?.deadTaskId !== undefined)
     return `Task ${hold.deadTaskId} died${hold.deadTaskGone === true ? ' and is gone' : ''}.`;
@@ -89,13 +105,13 @@ const Cause = ({ strip }: StripProps) => {
     const text = describeOverride(strip, front, strip.override);
     return <AuthoredText text={text} title={text} />;
   }
-  if (reason !== undefined && reason !== 'held') {
-    const text = describeStuck(reason, front);
-    return <IsolatedText text={text} title={text} />;
-  }
+  if (reason !== undefined && reason !== 'held')
+    return <span className="phrase">{describeStuck(reason, front)}</span>;
   return (
     front.lease !== undefined && (
-      <IsolatedText className="faint" text={`Running on ${front.lease.workerId}`} />
+      <span className="phrase faint">
+        Running on <Name text={front.lease.workerId} isPlain />
+      </span>
     )
   );
 };

@@ -1,7 +1,9 @@
 import { Link } from '@tanstack/react-router';
 import { useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
 import { formatCount } from '../../ui/format.js';
-import { IsolatedText, showMarks } from '../../ui/text/text.js';
+import { showMarks } from '../../ui/text/direction-marks.js';
+import { shortenerOf, type Shorten } from '../../ui/text/short-names.js';
+import { IsolatedText } from '../../ui/text/text.js';
 import { useNow } from '../../ui/time/time.js';
 import { StatusIcon, statusLabel } from '../tasks/task-status.js';
 import { chipsIn, useChipMotion } from './chip-motion.js';
@@ -16,7 +18,6 @@ import {
   type DrawnStrip,
   type Piece,
 } from './chips.js';
-import { shortenerOf, type Shorten } from './short-names.js';
 import './strip.css';
 
 interface StripProps extends Omit<ChipOptions, 'nowMs'> {

@@ -3,8 +3,9 @@ import { IconAlertTriangle } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
 import { useProblems } from '../../api/monitoring.js';
 import { formatCount } from '../../ui/format.js';
-import { countColumn, DataTable, type Column } from '../../ui/tables/data-table.js';
-import { UntrustedText } from '../../ui/text/text.js';
+import { countColumn, nameColumn, nameListColumn, type Column } from '../../ui/tables/columns.js';
+import { DataTable } from '../../ui/tables/data-table.js';
+import { NameList } from '../../ui/text/name.js';
 import { RelativeTime, useNow } from '../../ui/time/time.js';
 import { QueueLink } from '../addresses/links.js';
 
@@ -58,18 +59,11 @@ const Failures = ({ worker: { workerId, queues, failed = 0 } }: WorkerProps) => 
 };
 
 export const workerColumns: readonly Column<Worker>[] = [
-  { name: 'Worker', cell: ({ workerId }) => <UntrustedText text={workerId} /> },
-  {
-    name: 'Queues',
-    showsOnPhone: false,
-    cell: ({ queues }) => (
-      <span className="link-list">
-        {queues.map((queue) => (
-          <QueueLink key={queue} queue={queue} />
-        ))}
-      </span>
-    ),
-  },
+  nameColumn('Worker', ({ workerId }) => workerId, { hasOwnLineOnPhone: true }),
+  nameListColumn('Queues', ({ queues }) => queues, {
+    wishedWidth: 400,
+    cell: ({ queues }) => <NameList names={queues} render={(queue) => <QueueLink queue={queue} />} />,
+  }),
   {
     name: 'Running',
     width: 72,

@@ -13,7 +13,9 @@ import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { PartResult, QueryResult } from '../../features/reads/query-result.js';
 import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
 import { Page, PageActions, Section } from '../../ui/page/page.js';
-import { actionsColumn, DataTable, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { actionsColumn, nameListColumn, timeColumn, type Column } from '../../ui/tables/columns.js';
+import { DataTable } from '../../ui/tables/data-table.js';
+import { Name } from '../../ui/text/name.js';
 import { Dash, IsolatedText } from '../../ui/text/text.js';
 import { AlertProblems } from './alert-problems.js';
 import { ChannelPanel, typeLabels } from './channel-panel.js';
@@ -71,15 +73,16 @@ const textOrDash = (text: string | null) =>
 const channelColumns: readonly Column<AlertChannel>[] = [
   {
     name: 'Channel',
+    namesOf: ({ name }) => [name],
     cell: ({ name }) => (
       <Link to="/alerts" search={{ open: name }}>
-        {name}
+        <Name text={name} isPlain />
       </Link>
     ),
   },
   { name: 'Type', width: 90, showsOnPhone: false, cell: ({ type }) => typeLabels[type] },
   { name: 'Min severity', width: 110, showsOnPhone: false, cell: ({ minSeverity }) => minSeverity },
-  { name: 'Queues', width: 140, showsOnPhone: false, cell: ({ queues }) => textOrDash(queues.join(', ')) },
+  nameListColumn('Queues', ({ queues }) => queues),
   { name: 'Error', showsOnPhone: false, showsWhenNarrow: true, cell: ({ error }) => textOrDash(error) },
   timeColumn('Last sent', ({ lastSentAt }) => lastSentAt, { showsOnPhone: false }),
   actionsColumn(130, ({ name }) => <ChannelActions name={name} />),
@@ -104,7 +107,7 @@ const EndSilence = ({ silence: { id, queue } }: { readonly silence: AlertSilence
 };
 
 const silenceColumns: readonly Column<AlertSilence>[] = [
-  { name: 'Queues', cell: ({ queue }) => textOrDash(queue) },
+  nameListColumn('Queues', ({ queue }) => [queue], { showsOnPhone: true }),
   { name: 'Kind', width: 140, showsOnPhone: false, cell: ({ kind }) => kind ?? 'every kind' },
   { name: 'Reason', showsOnPhone: false, cell: ({ reason }) => textOrDash(reason) },
   { name: 'By', width: 160, showsOnPhone: false, cell: ({ createdBy }) => textOrDash(createdBy) },

@@ -22,7 +22,8 @@ import { ActionButton } from '../../ui/buttons/buttons.js';
 import { formatCounted } from '../../ui/format.js';
 import { ChoiceFilter, SpanFilter, TextFilter, TimeFilter } from '../../ui/forms/filters.js';
 import { Facts, Page, PageActions, Section, SidePanel } from '../../ui/page/page.js';
-import { DataTable, type Column } from '../../ui/tables/data-table.js';
+import type { Column } from '../../ui/tables/columns.js';
+import { DataTable } from '../../ui/tables/data-table.js';
 import { Dash, IsolatedText, UntrustedText } from '../../ui/text/text.js';
 import { AbsoluteTime, MinuteTime } from '../../ui/time/time.js';
 

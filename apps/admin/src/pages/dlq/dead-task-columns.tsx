@@ -1,14 +1,16 @@
 import type { DeadTask } from '@spool/contracts';
+import { IconLock, IconRepeat, type Icon } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
 import { useMemo } from 'react';
-import { queueColumn, threadColumn } from '../../features/addresses/links.js';
-import { ErrorAbove, ErrorCause } from '../../features/errors/error-cause.js';
+import { queueColumn, ThreadLink } from '../../features/addresses/links.js';
+import { InQueue } from '../../features/addresses/queue-name.js';
+import { ErrorAbove, ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
+import { shownHeadline } from '../../features/errors/error-text.js';
 import { describeWaiting, EndHoldAction, threadOf } from '../../features/task-actions/death-hold.js';
 import { RestartRowButton } from '../../features/task-actions/task-restart.js';
 import { formatCount } from '../../ui/format.js';
-import { actionsColumn, timeColumn, type Column } from '../../ui/tables/data-table.js';
-import { Dash, UntrustedText } from '../../ui/text/text.js';
-import { WithQueue } from './with-queue.js';
+import { actionsColumn, ageColumn, type Column } from '../../ui/tables/columns.js';
+import { Name } from '../../ui/text/name.js';
 
 const OpenLink = ({ id }: { readonly id: string }) => (
   <Link to="/dlq" search={(before) => ({ ...before, open: id })} className="untrusted">
@@ -16,54 +18,94 @@ const OpenLink = ({ id }: { readonly id: string }) => (
   </Link>
 );
 
-const ErrorCell = ({
-  task: { error, rootCause, holds, queue, restartedFrom },
-  messageAbove,
-}: {
-  readonly task: DeadTask;
-  readonly messageAbove: string | undefined;
-}) => (
-  <WithQueue queue={queue}>
-    {holds !== undefined && (
-      <span
-        className="holds-mark"
-        title={`It holds thread ${holds.threadId}, in which ${describeWaiting(holds.waiting)}.`}
-      >
-        Holds thread, {formatCount(holds.waiting)} waiting.{' '}
-      </span>
-    )}
-    {restartedFrom !== undefined && (
-      <span className="holds-mark" title={`It is the restart of task ${restartedFrom}.`}>
-        Restarted before.{' '}
-      </span>
-    )}
-    {(rootCause ?? error).message === messageAbove ? (
-      <ErrorAbove />
-    ) : (
-      <ErrorCause inline error={error} rootCause={rootCause} />
-    )}
-  </WithQueue>
+interface MarkProps {
+  readonly icon: Icon;
+  readonly label: string;
+  readonly title: string;
+  readonly count?: number;
+}
+
+/** A small sign beside a thread. A screen reader gets its words. */
+const Mark = ({ icon: MarkIcon, label, title, count }: MarkProps) => (
+  <span className="dead-mark" title={title}>
+    <MarkIcon size={13} aria-hidden />
+    {count !== undefined && <span aria-hidden>{formatCount(count)}</span>}
+    <span className="screen-reader-only">{label}</span>
+  </span>
 );
 
-const factsOf = (messageAbove: string | undefined): readonly Column<DeadTask>[] => [
-  { name: 'Task', width: 96, idOf: ({ id }) => id, cell: ({ id }) => <OpenLink id={id} /> },
-  timeColumn('Died', ({ diedAt }) => diedAt, { showsOnPhone: false, showsWhenNarrow: true }),
-  queueColumn(130),
-  threadColumn({ width: 150, showsOnPhone: false }),
+/** Whose task it is, and which step. */
+const TaskCell = ({ task: { threadId, queue, type, holds, restartedFrom } }: { readonly task: DeadTask }) => (
+  <>
+    <span className="phrase">
+      <ThreadLink threadId={threadId} queue={queue} />
+      {holds !== undefined && (
+        <Mark
+          icon={IconLock}
+          count={holds.waiting}
+          label={`Holds thread, ${formatCount(holds.waiting)} waiting.`}
+          title={`It holds thread ${holds.threadId}, in which ${describeWaiting(holds.waiting)}.`}
+        />
+      )}
+      {restartedFrom !== undefined && (
+        <Mark
+          icon={IconRepeat}
+          label="Restarted before."
+          title={`It is the restart of task ${restartedFrom}.`}
+        />
+      )}
+    </span>
+    {type !== null && (
+      <span className="phrase faint">
+        <Name text={type} />
+      </span>
+    )}
+  </>
+);
+
+interface ErrorCellProps {
+  readonly task: DeadTask;
+  readonly headlineAbove: string | undefined;
+}
+
+/** In a table that is too narrow for the column of queues, the queue takes the second line. */
+const ErrorCell = ({ task: { error, rootCause, headline, queue }, headlineAbove }: ErrorCellProps) => (
+  <div className="dead-error">
+    {shownHeadline({ error, rootCause, headline }) === headlineAbove ? (
+      <ErrorAbove />
+    ) : (
+      <ErrorCause compact error={error} rootCause={rootCause} headline={headline} />
+    )}
+    <InQueue queue={queue} />
+  </div>
+);
+
+const factsOf = (headlineAbove: string | undefined): readonly Column<DeadTask>[] => [
   {
-    name: 'Type',
-    width: 130,
+    name: 'Task',
+    width: 56,
+    idOf: ({ id }) => id,
     showsOnPhone: false,
-    cell: ({ type }) => (type === null ? <Dash /> : <UntrustedText text={type} />),
+    showsWhenNarrow: true,
+    cell: ({ id }) => <OpenLink id={id} />,
   },
-  { name: 'Error', hasTwoLines: true, cell: (task) => <ErrorCell task={task} messageAbove={messageAbove} /> },
-  { name: 'Attempts', width: 80, align: 'end', showsOnPhone: false, cell: ({ attempt }) => attempt },
+  {
+    name: 'Thread and type',
+    namesOf: ({ threadId, type }) => [threadId, type],
+    widthBesideName: 40,
+    hasTwoLines: true,
+    cell: (task) => <TaskCell task={task} />,
+  },
+  errorColumnOf((task) => <ErrorCell task={task} headlineAbove={headlineAbove} />, { hasTwoLines: true }),
+  queueColumn(),
+  ageColumn('Died', ({ diedAt }) => diedAt, { showsOnPhone: false }),
+  { name: 'Attempts', width: 68, align: 'end', showsOnPhone: false, cell: ({ attempt }) => attempt },
 ];
 
-const restart = actionsColumn<DeadTask>(86, (task) => <RestartRowButton task={task} />);
+const restart = actionsColumn<DeadTask>(76, (task) => <RestartRowButton task={task} />);
 
 const drop = actionsColumn<DeadTask>(
-  64,
+  60,
   (task) =>
     task.holds !== undefined && (
       <EndHoldAction
@@ -80,16 +122,16 @@ const drop = actionsColumn<DeadTask>(
 );
 
 /**
- * The columns of dead tasks. Drop takes room only when one of them holds its thread. A row does not repeat the message
+ * The columns of dead tasks. Drop takes room only when one of them holds its thread. A row does not repeat the headline
  * that the header of its error shows.
  */
 export const useDeadTaskColumns = (
   tasks: readonly DeadTask[],
-  messageAbove: string | undefined,
+  headlineAbove: string | undefined,
 ): readonly Column<DeadTask>[] => {
   const hasDrop = tasks.some(({ holds }) => holds !== undefined);
   return useMemo(
-    () => [...factsOf(messageAbove), ...(hasDrop ? [drop] : []), restart],
-    [hasDrop, messageAbove],
+    () => [...factsOf(headlineAbove), ...(hasDrop ? [drop] : []), restart],
+    [hasDrop, headlineAbove],
   );
 };

@@ -7,6 +7,8 @@ import { PartUnknown } from '../../features/reads/query-result.js';
 import { describeMatches, searchIssuesOf } from '../../features/search/search-text.js';
 import { dayMs, hourMs, isoTime, minuteMs } from '../../ui/format.js';
 import { TimeFilter, type Span } from '../../ui/forms/filters.js';
+import { PopoverAction, PopoverList } from '../../ui/forms/popover-list.js';
+import { useIsPhone } from '../../ui/tables/data-table.js';
 import { serverNowMs } from '../../ui/time/clock.js';
 import { DeadSearchBar, type DlqViewProps } from './dead-search-bar.js';
 import { DeathHistogram } from './death-histogram.js';
@@ -47,6 +49,44 @@ const spanWithin = ({ from, to }: DlqSearch, fromMs: number, toMs: number): Span
   to: Date.parse(to ?? '') < toMs ? to : isoTime(toMs),
 });
 
+interface Period {
+  readonly label: string;
+  readonly choose: () => void;
+}
+
+/** The choices of a period as buttons. A phone has no room for them, and gets a list below one button. */
+const Periods = ({ periods }: { readonly periods: readonly Period[] }) => {
+  const button = (label: string, onClick: () => void) => (
+    <Button key={label} variant="subtle" size="compact-xs" onClick={onClick}>
+      {label}
+    </Button>
+  );
+  const renderList = (onClose: () => void) =>
+    periods.map(({ label, choose }) => (
+      <PopoverAction
+        key={label}
+        onSelect={() => {
+          onClose();
+          choose();
+        }}
+      >
+        {label}
+      </PopoverAction>
+    ));
+  return (
+    <div className="death-presets">
+      {useIsPhone() ? (
+        <PopoverList
+          renderButton={(onToggle) => button('Choose a period', onToggle)}
+          renderList={renderList}
+        />
+      ) : (
+        periods.map(({ label, choose }) => button(label, choose))
+      )}
+    </div>
+  );
+};
+
 interface DeathTimesProps {
   readonly search: DlqSearch;
   readonly issue: string | null;
@@ -58,22 +98,19 @@ interface DeathTimesProps {
 const DeathTimes = ({ search, issue, onExact, onSelect }: DeathTimesProps) => {
   const { data, error, isPlaceholderData } = useDeathHistogram(deadTaskQueryOf(search));
   const isCurrent = data !== undefined && !isPlaceholderData && error === null;
-  const preset = (label: string, span: () => Span) => (
-    <Button key={label} variant="subtle" size="compact-xs" onClick={() => onSelect(span())}>
-      {label}
-    </Button>
-  );
+  const periods = [
+    ...presets.map(([name, durationMs]) => ({
+      label: `Last ${name}`,
+      choose: () => onSelect(spanOfLast(durationMs)),
+    })),
+    { label: 'Any time', choose: () => onSelect({ from: undefined, to: undefined }) },
+    { label: 'Exact times', choose: onExact },
+  ];
   return (
     <section className="death-times" aria-label="Times of death">
       <div className="death-times-head">
         <output aria-label="Matches">{issue ?? (isCurrent ? describeMatches(data) : '\u00A0')}</output>
-        <div className="death-presets">
-          {presets.map(([name, durationMs]) => preset(`Last ${name}`, () => spanOfLast(durationMs)))}
-          {preset('Any time', () => ({ from: undefined, to: undefined }))}
-          <Button variant="subtle" size="compact-xs" onClick={onExact}>
-            Exact times
-          </Button>
-        </div>
+        <Periods periods={periods} />
       </div>
       <div className="death-chart">
         {error !== null && issue === null && <PartUnknown name="Matches" error={error} />}

@@ -96,11 +96,12 @@ const GroupActions = ({ group, search, filterIssue }: GroupProps & FilterProps) 
 const otherMessages = 3;
 
 const GroupSummary = ({ group, ...filter }: GroupProps & FilterProps) => {
-  const { errorType, message, rootCause, count, threads, firstSeenAt, lastSeenAt, status, note } = group;
+  const { errorType, message, rootCause, headline, count, threads, firstSeenAt, lastSeenAt, status, note } =
+    group;
   return (
     <>
       <div className="group-error">
-        <ErrorCause error={{ type: errorType, message }} rootCause={rootCause} />
+        <ErrorCause error={{ type: errorType, message }} rootCause={rootCause} headline={headline} />
       </div>
       <p className="group-facts">
         <GroupStatusBadge status={status} />

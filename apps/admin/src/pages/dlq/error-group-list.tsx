@@ -4,34 +4,26 @@ import { Link, useNavigate } from '@tanstack/react-router';
 import { useErrorGroupList } from '../../api/dead-tasks.js';
 import { queueColumn } from '../../features/addresses/links.js';
 import { DeathsSparkline, GroupStatusBadge } from '../../features/error-lists/error-groups.js';
-import { ErrorCause } from '../../features/errors/error-cause.js';
+import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { FilterIssues } from '../../features/reads/query-result.js';
 import { searchIssuesOf } from '../../features/search/search-text.js';
 import { formatCount } from '../../ui/format.js';
-import { actionsColumn, countColumn, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { actionsColumn, ageColumn, countColumn, type Column } from '../../ui/tables/columns.js';
 import { useSelection } from '../../ui/tables/selection.js';
 import { DeadSearchBar, type DlqViewProps } from './dead-search-bar.js';
 import { ErrorSelectionBar } from './error-selection-bar.js';
-import { WithQueue } from './with-queue.js';
 
 const groupColumns: readonly Column<DeadTaskGroup>[] = [
-  {
-    name: 'Error',
-    hasTwoLines: true,
-    cell: ({ group, queue, errorType, message, rootCause }) => (
-      <WithQueue queue={queue}>
-        <Link
-          to="/dlq"
-          search={{ group, queue }}
-          className="error-name"
-          title={rootCause?.message ?? message}
-        >
-          <ErrorCause compact error={{ type: errorType, message }} rootCause={rootCause} />
-        </Link>
-      </WithQueue>
+  errorColumnOf(
+    ({ group, queue, errorType, message, rootCause, headline }) => (
+      <Link to="/dlq" search={{ group, queue }} className="error-name" title={rootCause?.message ?? message}>
+        <ErrorCause compact error={{ type: errorType, message }} rootCause={rootCause} headline={headline} />
+      </Link>
     ),
-  },
+    { hasTwoLines: true },
+  ),
+  queueColumn({ showsOnPhone: true }),
   {
     name: 'Status',
     width: 98,
@@ -40,15 +32,14 @@ const groupColumns: readonly Column<DeadTaskGroup>[] = [
   },
   {
     name: 'Dead',
-    width: 68,
+    width: 56,
     align: 'end',
     cell: ({ count }) => <span className={count === 0 ? 'faint' : 'dead-count'}>{formatCount(count)}</span>,
   },
   countColumn('Threads', ({ threads }) => threads, { width: 68, showsOnPhone: false }),
-  { name: 'Last day', width: 112, showsOnPhone: false, cell: (group) => <DeathsSparkline group={group} /> },
-  queueColumn(112),
-  timeColumn('First seen', ({ firstSeenAt }) => firstSeenAt, { showsOnPhone: false }),
-  timeColumn('Last seen', ({ lastSeenAt }) => lastSeenAt),
+  { name: 'Last day', width: 100, showsOnPhone: false, cell: (group) => <DeathsSparkline group={group} /> },
+  ageColumn('First seen', ({ firstSeenAt }) => firstSeenAt, { showsOnPhone: false }),
+  ageColumn('Last seen', ({ lastSeenAt }) => lastSeenAt),
   actionsColumn(
     94,
     ({ group, queue, count }) =>

@@ -8,8 +8,7 @@ import { LiveTable } from '../../features/reads/live-table.js';
 import { formatCount } from '../../ui/format.js';
 import { ChoiceFilter } from '../../ui/forms/filters.js';
 import { Page } from '../../ui/page/page.js';
-import { timeColumn, type Column } from '../../ui/tables/data-table.js';
-import { Dash, UntrustedText } from '../../ui/text/text.js';
+import { nameColumn, timeColumn, type Column } from '../../ui/tables/columns.js';
 import { JoinBadge, JoinBar } from './join-progress.js';
 
 const describeCompleted = ({ counts: { live, completed, dead, removed } }: Join): string =>
@@ -17,9 +16,9 @@ const describeCompleted = ({ counts: { live, completed, dead, removed } }: Join)
 
 const joinColumns: readonly Column<Join>[] = [
   { name: 'Join', width: 72, idOf: ({ id }) => id, cell: ({ id }) => <JoinLink id={id} /> },
-  { name: 'Name', cell: ({ name }) => (name === null ? <Dash /> : <UntrustedText text={name} />) },
+  nameColumn('Name', ({ name }) => name, { hasOwnLineOnPhone: true }),
   { name: 'State', width: 96, cell: (join) => <JoinBadge join={join} /> },
-  queueColumn(140),
+  queueColumn(),
   { name: 'Progress', cell: (join) => <JoinBar join={join} isSlim /> },
   { name: 'Completed', width: 140, align: 'end', showsOnPhone: false, cell: describeCompleted },
   timeColumn('Created', ({ createdAt }) => createdAt, { showsOnPhone: false }),

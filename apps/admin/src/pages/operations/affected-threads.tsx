@@ -3,8 +3,9 @@ import type { PreviewedThread } from '@spool/contracts';
 import { TaskLink, threadColumn } from '../../features/addresses/links.js';
 import { formatCount, formatCounted } from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
-import { DataTable, type Column } from '../../ui/tables/data-table.js';
-import { IsolatedText } from '../../ui/text/text.js';
+import type { Column } from '../../ui/tables/columns.js';
+import { DataTable } from '../../ui/tables/data-table.js';
+import { Name } from '../../ui/text/name.js';
 import { AbsoluteTime } from '../../ui/time/time.js';
 
 const maxCount = 1_000;
@@ -19,7 +20,7 @@ const RestartOrder = ({ thread: { tasks, count } }: { readonly thread: Previewed
     {tasks.map(({ id, queue, type }, index) => (
       <span key={id}>
         {index > 0 && <span className="faint"> → </span>}
-        <IsolatedText text={type ?? queue} /> <TaskLink id={id} isShort />
+        <Name text={type ?? queue} isPlain /> <TaskLink id={id} isShort />
       </span>
     ))}
     {count > tasks.length && <span className="faint"> and {count - tasks.length} more</span>}
@@ -27,8 +28,13 @@ const RestartOrder = ({ thread: { tasks, count } }: { readonly thread: Previewed
 );
 
 const threadColumns: readonly Column<PreviewedThread>[] = [
-  threadColumn({ width: 190 }),
-  { name: 'Restarted tasks', cell: (thread) => <RestartOrder thread={thread} /> },
+  threadColumn({ hasOwnLineOnPhone: true }),
+  {
+    name: 'Restarted tasks',
+    wishedWidth: 600,
+    namesOf: ({ tasks }) => tasks.map(({ type, queue }) => type ?? queue),
+    cell: (thread) => <RestartOrder thread={thread} />,
+  },
   {
     name: 'Completed',
     meaning: 'The later tasks of the thread that have completed since one of these tasks died.',

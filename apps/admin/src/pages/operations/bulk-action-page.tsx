@@ -1,19 +1,20 @@
 import { Loader } from '@mantine/core';
 import {
-  describeReturning,
   actionTraits,
   coversEverything,
+  describeReturning,
   describeSideEffects,
   limits,
   unitOf,
   withFixedAges,
+  type DeadTaskGroup,
   type OperationPreview,
 } from '@spool/contracts';
 import { Link, useNavigate, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useDeathHistogram, useTopErrorGroups } from '../../api/dead-tasks.js';
 import { usePreview, type NewOperation } from '../../api/operations.js';
-import { QueueLink, taskColumn, threadColumn } from '../../features/addresses/links.js';
+import { queueColumn, QueueLink, taskColumn, threadColumn } from '../../features/addresses/links.js';
 import {
   bulkActionSearch,
   deadTaskFilterOf,
@@ -21,6 +22,7 @@ import {
   groupFilterOf,
   type BulkActionSearch,
 } from '../../features/addresses/search.js';
+import { errorLine } from '../../features/errors/error-text.js';
 import { SampleMessages } from '../../features/errors/sample-messages.js';
 import {
   actionTitle,
@@ -37,7 +39,8 @@ import { StatusBadge } from '../../features/tasks/task-status.js';
 import { formatCount } from '../../ui/format.js';
 import { ChoiceFilter } from '../../ui/forms/filters.js';
 import { Page, Section } from '../../ui/page/page.js';
-import { DataTable, type Column } from '../../ui/tables/data-table.js';
+import type { Column } from '../../ui/tables/columns.js';
+import { DataTable } from '../../ui/tables/data-table.js';
 import { serverNowMs } from '../../ui/time/clock.js';
 import { AffectedThreads, Overtaken } from './affected-threads.js';
 import { asPreviewed, BulkActionForm, withoutEnd } from './bulk-action-form.js';
@@ -160,12 +163,8 @@ type Sample = NonNullable<OperationPreview['sample']>;
 
 const sampleColumns: readonly Column<Sample[number]>[] = [
   taskColumn('Task', ({ id }) => id, { width: 104 }),
-  {
-    name: 'Queue',
-    width: 150,
-    cell: ({ queue }) => <QueueLink queue={queue} />,
-  },
-  threadColumn(),
+  queueColumn({ showsOnPhone: true }),
+  threadColumn({ hasOwnLineOnPhone: true }),
 ];
 
 const Examples = ({ sample = [] }: Pick<OperationPreview, 'sample'>) =>
@@ -182,6 +181,9 @@ const Examples = ({ sample = [] }: Pick<OperationPreview, 'sample'>) =>
 
 const offeredGroups = 50;
 
+const describeGroup = ({ queue, errorType, message, rootCause, headline }: DeadTaskGroup): string =>
+  `${errorLine({ error: { type: errorType, message }, rootCause, headline })} in ${queue}`;
+
 const GroupChoice = ({ queue, group }: NewOperation['filter']) => {
   const navigate = useNavigate();
   const groups = useTopErrorGroups({ queue, limit: offeredGroups }).data?.items ?? [];
@@ -193,7 +195,7 @@ const GroupChoice = ({ queue, group }: NewOperation['filter']) => {
         value={group}
         choices={groups.map((one) => ({
           value: one.group,
-          label: `${one.queue}: ${one.rootCause?.type ?? one.errorType ?? ''} ${(one.rootCause ?? one).message}`,
+          label: describeGroup(one),
         }))}
         onChange={(value) =>
           void navigate({ to: '.', search: (before) => ({ ...before, group: value }), replace: true })

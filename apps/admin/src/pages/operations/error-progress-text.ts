@@ -41,7 +41,7 @@ const describeFailing = (retrying: readonly RetryingTask[]): string => {
   return `${formatCounted(retrying.length, 'canary task is', 'canary tasks are')} failing: ${formatCounted(attempts, 'failed attempt')} so far`;
 };
 
-const headlineOf = (group: OperationGroup, operation: OperationDetail): Omit<ErrorProgress, 'notes'> => {
+const shownHeadline = (group: OperationGroup, operation: OperationDetail): Omit<ErrorProgress, 'notes'> => {
   const { state, total, pending, failed, undone, verified, canaries } = group;
   const hasEnded = isFinished(operation);
   const current = changedCounts(group);
@@ -68,7 +68,7 @@ export const describeErrorProgress = (group: OperationGroup, operation: Operatio
   const { state, pending, blocked, behind, failed, undone } = group;
   const hasEnded = isFinished(operation);
   // The headline then counts every task as it is now.
-  if (hasEnded && changedCounts(group) !== null) return { ...headlineOf(group, operation), notes: [] };
+  if (hasEnded && changedCounts(group) !== null) return { ...shownHeadline(group, operation), notes: [] };
   const notes: readonly (readonly [count: number, one: string, several: string])[] = [
     [hasEnded || state === 'stopped' ? pending : 0, 'stays dead', 'stay dead'],
     [
@@ -86,7 +86,7 @@ export const describeErrorProgress = (group: OperationGroup, operation: Operatio
     [failed, 'was not processed', 'were not processed'],
   ];
   return {
-    ...headlineOf(group, operation),
+    ...shownHeadline(group, operation),
     notes: notes.flatMap(([count, one, several]) => (count === 0 ? [] : formatCounted(count, one, several))),
   };
 };

@@ -3,6 +3,7 @@ import { Link } from '@tanstack/react-router';
 import { IconCheck, IconDots, IconMinus, IconX } from '@tabler/icons-react';
 import { useResumeGroup } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
+import { InQueue } from '../../features/addresses/queue-name.js';
 import { showFailure } from '../../features/changes/toasts.js';
 import { ErrorCause } from '../../features/errors/error-cause.js';
 import { isFinished } from '../../features/operations/operation-text.js';
@@ -111,8 +112,13 @@ const ErrorRow = ({ operation, group }: GroupProps) => {
   return (
     <li>
       <Link to="/dlq" search={{ group: group.group, queue }} className="plain-link error-link">
-        <ErrorCause compact error={{ type: errorType, message: message ?? '' }} rootCause={rootCause} />
-        <span className="faint">in {queue}</span>
+        <ErrorCause
+          compact
+          error={{ type: errorType, message: message ?? '' }}
+          rootCause={rootCause}
+          headline={group.headline}
+        />
+        <InQueue queue={queue} />
       </Link>
       <Canaries canaries={group.canaries} />
       <OutcomeBar

@@ -28,6 +28,7 @@ const GroupLink = ({ group, queue }: GroupLinkProps) => {
           inline
           error={{ type: error.errorType, message: error.message }}
           rootCause={error.rootCause}
+          headline={error.headline}
         />
       ) : (
         <>

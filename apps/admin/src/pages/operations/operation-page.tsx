@@ -27,7 +27,7 @@ import {
   threadColumn,
 } from '../../features/addresses/links.js';
 import { showFailure } from '../../features/changes/toasts.js';
-import { ErrorCause } from '../../features/errors/error-cause.js';
+import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import {
   awaitsDecision,
   awaitsEnds,
@@ -46,7 +46,8 @@ import { ActionButton, ConfirmedAction, CopyLink } from '../../ui/buttons/button
 import { formatCount, formatCounted } from '../../ui/format.js';
 import { ChoiceFilter } from '../../ui/forms/filters.js';
 import { Facts, Page, PageActions, Section } from '../../ui/page/page.js';
-import { countColumn, DataTable, type Column } from '../../ui/tables/data-table.js';
+import { countColumn, type Column } from '../../ui/tables/columns.js';
+import { DataTable } from '../../ui/tables/data-table.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import { AbsoluteTime, RelativeTime } from '../../ui/time/time.js';
 import { describeUnfixed } from './error-progress-text.js';
@@ -229,18 +230,16 @@ const OperationFacts = ({ operation }: OperationProps) => {
 };
 
 const failureColumns: readonly Column<RepeatedFailure>[] = [
-  {
-    name: 'Error',
-    cell: ({ errorType, message, rootCause, group }) => (
-      <Link to="/dlq" search={{ group }} className="plain-link">
-        <ErrorCause
-          inline
-          error={{ type: errorType, message: message ?? 'message no longer kept' }}
-          rootCause={rootCause}
-        />
-      </Link>
-    ),
-  },
+  errorColumnOf(({ errorType, message, rootCause, headline, group }) => (
+    <Link to="/dlq" search={{ group }} className="plain-link">
+      <ErrorCause
+        inline
+        error={{ type: errorType, message: message ?? 'message no longer kept' }}
+        rootCause={rootCause}
+        headline={headline}
+      />
+    </Link>
+  )),
   {
     name: 'Kind',
     width: 120,
@@ -338,8 +337,8 @@ const columnsOf = (operation: Operation): readonly Column<OperationTask>[] => [
     width: 130,
     cell: ({ outcome }) => <StatusBadge status={outcomes[outcome].icon} label={outcomes[outcome].label} />,
   },
-  queueColumn(150),
-  threadColumn({ showsOnPhone: false }),
+  queueColumn(),
+  threadColumn({ hasOwnLineOnPhone: true }),
 ];
 
 const OperationTasks = ({ operation }: OperationProps) => {

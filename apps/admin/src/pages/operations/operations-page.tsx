@@ -1,12 +1,14 @@
 import type { Operation } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import { useOperations } from '../../api/operations.js';
-import { ErrorCause } from '../../features/errors/error-cause.js';
+import { QueueName } from '../../features/addresses/queue-name.js';
+import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import { doneWord } from '../../features/operations/operation-text.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { formatCount } from '../../ui/format.js';
 import { Page } from '../../ui/page/page.js';
-import { countColumn, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { ageColumn, countColumn, nameListColumn, type Column } from '../../ui/tables/columns.js';
+import { NameList } from '../../ui/text/name.js';
 import { Dash, IsolatedText } from '../../ui/text/text.js';
 import { OperationBadge, OperationLink } from './operation-progress.js';
 
@@ -37,18 +39,28 @@ const columns: readonly Column<Operation>[] = [
     cell: (operation) => <OperationLink operation={operation} />,
   },
   { name: 'State', width: 116, cell: (operation) => <OperationBadge operation={operation} /> },
-  countColumn('Tasks', ({ total }) => total),
-  textColumn('Result', describeResult),
-  { ...textColumn('Queues', ({ queues }) => queues.join(', ')), width: 130 },
-  {
-    name: 'First error',
-    showsOnPhone: false,
-    cell: ({ firstError }) =>
-      firstError === undefined ? <Dash /> : <ErrorCause inline error={firstError} />,
-  },
+  countColumn('Tasks', ({ total }) => total, { width: 72 }),
+  { ...textColumn('Result', describeResult), width: 130 },
+  nameListColumn('Queues', ({ queues }) => queues, {
+    cell: ({ queues }) =>
+      queues.length === 0 ? (
+        <Dash />
+      ) : (
+        <NameList names={queues} render={(queue) => <QueueName queue={queue} />} />
+      ),
+  }),
+  errorColumnOf(
+    ({ firstError }) =>
+      firstError === undefined ? (
+        <Dash />
+      ) : (
+        <ErrorCause inline error={firstError} headline={firstError.headline} />
+      ),
+    { name: 'First error', wishedWidth: 320, showsOnPhone: false },
+  ),
   { ...textColumn('Reason', ({ reason }) => reason), width: 120 },
   { ...textColumn('By', ({ createdBy }) => createdBy), width: 110 },
-  timeColumn('Started', ({ createdAt }) => createdAt),
+  ageColumn('Started', ({ createdAt }) => createdAt),
 ];
 
 /** Operations, newest first. */

@@ -1,20 +1,20 @@
 import { limits, type PreviewedGroup } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { queueColumn } from '../../features/addresses/links.js';
-import { ErrorCause } from '../../features/errors/error-cause.js';
-import { countColumn, DataTable, type Column } from '../../ui/tables/data-table.js';
+import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
+import { countColumn, type Column } from '../../ui/tables/columns.js';
+import { DataTable } from '../../ui/tables/data-table.js';
 
 const columns: readonly Column<PreviewedGroup>[] = [
-  {
-    name: 'Error',
-    hasTwoLines: true,
-    cell: ({ group, queue, errorType, message, rootCause }) => (
+  errorColumnOf(
+    ({ group, queue, errorType, message, rootCause, headline }) => (
       <Link to="/dlq" search={{ group, queue }} className="plain-link error-link">
-        <ErrorCause compact error={{ type: errorType, message }} rootCause={rootCause} />
+        <ErrorCause compact error={{ type: errorType, message }} rootCause={rootCause} headline={headline} />
       </Link>
     ),
-  },
-  { ...queueColumn(130), showsOnPhone: true },
+    { hasTwoLines: true },
+  ),
+  queueColumn({ showsOnPhone: true }),
   countColumn('Tasks', ({ count }) => count, { width: 64 }),
 ];
 

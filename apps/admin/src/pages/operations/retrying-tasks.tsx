@@ -1,10 +1,11 @@
 /** The parts of an operation's page about restarted tasks that fail and are retried. */
 import type { OperationDetail, RetryingTask } from '@spool/contracts';
 import { taskColumn } from '../../features/addresses/links.js';
-import { ErrorCause } from '../../features/errors/error-cause.js';
+import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import { formatCount, formatCounted } from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
-import { DataTable, type Column } from '../../ui/tables/data-table.js';
+import type { Column } from '../../ui/tables/columns.js';
+import { DataTable } from '../../ui/tables/data-table.js';
 import { RelativeTime } from '../../ui/time/time.js';
 
 interface OperationProps {
@@ -13,12 +14,12 @@ interface OperationProps {
 
 const retryingColumns: readonly Column<RetryingTask>[] = [
   taskColumn('Task', ({ id }) => id, { width: 104 }),
-  {
-    name: 'Latest error',
-    cell: ({ errorType, message, rootCause }) => (
-      <ErrorCause inline error={{ type: errorType, message }} rootCause={rootCause} />
+  errorColumnOf(
+    ({ errorType, message, rootCause, headline }) => (
+      <ErrorCause inline error={{ type: errorType, message }} rootCause={rootCause} headline={headline} />
     ),
-  },
+    { name: 'Latest error' },
+  ),
   {
     name: 'Failed attempts',
     width: 130,

@@ -5,11 +5,12 @@ import { useMemo } from 'react';
 import { queueColumn, taskColumn } from '../../features/addresses/links.js';
 import { DeathsSparkline } from '../../features/error-lists/error-groups.js';
 import { errorRowsOf, mayAwaitRetry, type ErrorRow } from '../../features/error-lists/error-rows.js';
-import { ErrorCause } from '../../features/errors/error-cause.js';
+import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import { PartResult } from '../../features/reads/query-result.js';
 import { PlanRetryAction } from '../../features/task-actions/retry-now.js';
 import { PageActions, Section } from '../../ui/page/page.js';
-import { actionsColumn, DataTable, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { actionsColumn, ageColumn, type Column } from '../../ui/tables/columns.js';
+import { DataTable } from '../../ui/tables/data-table.js';
 import { Count, Dash } from '../../ui/text/text.js';
 
 /** The Overview lists this many of the largest error groups, and as many other errors of failed attempts. */
@@ -26,8 +27,12 @@ const shownRowsOf = (rows: readonly ErrorRow[]): ErrorRow[] => {
   return [...largest, ...recent.slice(0, shownErrors)];
 };
 
-const ErrorLink = ({ row: { queue, error, rootCause, group, taskId } }: { readonly row: ErrorRow }) => {
-  const cause = <ErrorCause compact error={error} rootCause={rootCause} />;
+const ErrorLink = ({
+  row: { queue, error, rootCause, headline, group, taskId },
+}: {
+  readonly row: ErrorRow;
+}) => {
+  const cause = <ErrorCause compact error={error} rootCause={rootCause} headline={headline} />;
   return group === undefined ? (
     <Link to="/tasks/$taskId" params={{ taskId }}>
       {cause}
@@ -46,8 +51,8 @@ const unknownDead = (
 );
 
 const columnsOf = (retryable: ReadonlySet<string>): readonly Column<ErrorRow>[] => [
-  { name: 'Error', hasTwoLines: true, cell: (row) => <ErrorLink row={row} /> },
-  { ...queueColumn<ErrorRow>(130), showsOnPhone: true },
+  errorColumnOf((row) => <ErrorLink row={row} />, { hasTwoLines: true }),
+  queueColumn({ showsOnPhone: true }),
   {
     name: 'Deaths in 24 h',
     width: 104,
@@ -69,7 +74,7 @@ const columnsOf = (retryable: ReadonlySet<string>): readonly Column<ErrorRow>[] 
     cell: ({ attempts }) => (attempts === null ? <Dash /> : <Count count={attempts} />),
   },
   taskColumn('Last task', ({ taskId }) => taskId, { align: 'end', showsOnPhone: false }),
-  timeColumn('Last', ({ lastAt }) => lastAt, { showsOnPhone: false }),
+  ageColumn('Last', ({ lastAt }) => lastAt, { showsOnPhone: false }),
   actionsColumn(
     112,
     ({ queue, attempts }) =>

@@ -1,10 +1,13 @@
 import type { HealthProblems } from '@spool/contracts';
-import { useState } from 'react';
+import { useState, type CSSProperties } from 'react';
+import { useQueueNames } from '../../api/queues.js';
+import { QueueName } from '../../features/addresses/queue-name.js';
 import { countProblems } from '../../features/problems/problem-count.js';
 import { groupByQueue } from '../../features/problems/problem-groups.js';
 import { FailingChannelList, WriteOutages } from '../../features/problems/problem-list.js';
 import { StatusIcon } from '../../features/tasks/task-status.js';
 import { formatCount, formatCounted } from '../../ui/format.js';
+import { NameList } from '../../ui/text/name.js';
 import { TroubledQueue } from './troubled-queue.js';
 import './health-summary.css';
 
@@ -24,6 +27,8 @@ export const HealthSummary = ({ problems }: { readonly problems: HealthProblems 
     ...groups.slice(lineCount).map(({ queue }) => queue),
     ...failingChannels.slice(shownChannels.length).map(({ channel }) => `alert channel ${channel}`),
   ];
+  // All queues count, so that the column keeps its width while problems come and go.
+  const longestName = Math.max(0, ...useQueueNames().map(({ length }) => length));
   const { isHealthy, problemsText, notesText } = countProblems(problems);
   return (
     <section className="health-summary" aria-label="Health" data-healthy={isHealthy}>
@@ -38,7 +43,7 @@ export const HealthSummary = ({ problems }: { readonly problems: HealthProblems 
         )}
       </header>
       <WriteOutages problems={problems} />
-      <ol>
+      <ol style={{ '--queue-width': `${longestName}ch` } as CSSProperties}>
         {groups.slice(0, lineCount).map((group) => (
           <TroubledQueue key={group.queue} group={group} />
         ))}
@@ -52,8 +57,12 @@ export const HealthSummary = ({ problems }: { readonly problems: HealthProblems 
             aria-expanded={isExpanded}
             onClick={() => setExpanded(!isExpanded)}
           >
-            <strong>Show {isExpanded ? 'fewer' : `${formatCount(folded.length)} more`}</strong>{' '}
-            <span className="faint">{folded.join(', ')}</span>
+            <span className="phrase">
+              <strong>Show {isExpanded ? 'fewer' : `${formatCount(folded.length)} more`}</strong>{' '}
+              <span className="faint cuts-names">
+                <NameList names={folded} render={(name) => <QueueName queue={name} />} />
+              </span>
+            </span>
           </button>
         )}
         {more > 0 && (

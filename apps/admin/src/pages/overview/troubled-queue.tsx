@@ -20,7 +20,7 @@ export const TroubledQueue = ({ group: { queue, lines } }: { readonly group: Pro
   return (
     <li>
       <div className="trouble">
-        <h3 title={queue}>
+        <h3 className="cuts-names">
           <QueueLink queue={queue} />
         </h3>
         <span className="trouble-harm" data-harm={harm}>
@@ -43,7 +43,7 @@ export const TroubledQueue = ({ group: { queue, lines } }: { readonly group: Pro
           <IconChevronDown size={14} aria-hidden />
         </button>
       </div>
-      {isOpen && <ProblemList lines={lines} />}
+      {isOpen && <ProblemList lines={lines} queue={queue} />}
     </li>
   );
 };

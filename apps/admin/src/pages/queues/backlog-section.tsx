@@ -5,8 +5,9 @@ import { useOverrides } from '../../api/overrides.js';
 import { LimitKeyAction, PauseKeyAction } from '../../features/overrides/override-actions.js';
 import { PartResult } from '../../features/reads/query-result.js';
 import { Section } from '../../ui/page/page.js';
-import { actionsColumn, countColumn, DataTable, type Column } from '../../ui/tables/data-table.js';
-import { IsolatedText } from '../../ui/text/text.js';
+import { actionsColumn, countColumn, nameColumn, type Column } from '../../ui/tables/columns.js';
+import { DataTable } from '../../ui/tables/data-table.js';
+import { Name } from '../../ui/text/name.js';
 
 type Row = QueueBacklog['keys'][number] & { readonly queue: string; readonly share: number };
 
@@ -22,11 +23,17 @@ const filterOf = ({ queue, limitKey }: Key) =>
   ]);
 
 /** A limit key that leads to its tasks in a queue. */
-export const KeyLink = (key: Key) => (
+const KeyLink = (key: Key) => (
   <Link to="/tasks" search={{ q: filterOf(key) }}>
-    <IsolatedText text={key.limitKey} />
+    <Name text={key.limitKey} isPlain />
   </Link>
 );
+
+export const keyColumn = <Keyed extends Key>(): Column<Keyed> =>
+  nameColumn('Limit key', ({ limitKey }) => limitKey, {
+    hasOwnLineOnPhone: true,
+    cell: ({ queue, limitKey }) => <KeyLink queue={queue} limitKey={limitKey} />,
+  });
 
 /** The list of a queue's overrides may be too long to hold this key, so the row then asks for its own. */
 const KeyActions = ({ queue, limitKey }: Key) => {
@@ -46,7 +53,7 @@ const KeyActions = ({ queue, limitKey }: Key) => {
 };
 
 const columns: readonly Column<Row>[] = [
-  { name: 'Limit key', cell: ({ queue, limitKey }) => <KeyLink queue={queue} limitKey={limitKey} /> },
+  keyColumn(),
   countColumn('Enqueued', ({ enqueued }) => enqueued),
   { name: 'Share', width: 72, align: 'end', cell: ({ share }) => percent.format(share), showsOnPhone: false },
   actionsColumn(116, ({ queue, limitKey }) => <KeyActions queue={queue} limitKey={limitKey} />),

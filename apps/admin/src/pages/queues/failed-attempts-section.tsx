@@ -3,21 +3,24 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { taskColumn } from '../../features/addresses/links.js';
 import { mayAwaitRetry } from '../../features/error-lists/error-rows.js';
-import { ErrorCause } from '../../features/errors/error-cause.js';
+import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import { PartResult } from '../../features/reads/query-result.js';
 import { PlanRetryAction } from '../../features/task-actions/retry-now.js';
 import { PageActions, Section } from '../../ui/page/page.js';
-import { countColumn, DataTable, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { ageColumn, countColumn, type Column } from '../../ui/tables/columns.js';
+import { DataTable } from '../../ui/tables/data-table.js';
 
 const columns: readonly Column<RecentError>[] = [
-  {
-    name: 'Error',
-    cell: ({ error, rootCause }) => <ErrorCause inline error={error} rootCause={rootCause} />,
-  },
+  errorColumnOf(
+    ({ error, rootCause, headline }) => (
+      <ErrorCause inline error={error} rootCause={rootCause} headline={headline} />
+    ),
+    { hasOwnLineOnPhone: false },
+  ),
   countColumn('Attempts', ({ count }) => count, { showsOnPhone: false }),
   taskColumn('Last task', ({ taskId }) => taskId, { align: 'end', showsOnPhone: false }),
-  timeColumn('First', ({ firstAt }) => firstAt, { showsOnPhone: false }),
-  timeColumn('Last', ({ lastAt }) => lastAt),
+  ageColumn('First', ({ firstAt }) => firstAt, { showsOnPhone: false }),
+  ageColumn('Last', ({ lastAt }) => lastAt),
 ];
 
 interface FailedAttemptsProps {

@@ -12,10 +12,11 @@ import { AuthoredText } from '../../features/reads/authored-text.js';
 import { PartResult } from '../../features/reads/query-result.js';
 import { TextFilter } from '../../ui/forms/filters.js';
 import { Section } from '../../ui/page/page.js';
-import { actionsColumn, type Column, DataTable, timeColumn } from '../../ui/tables/data-table.js';
+import { actionsColumn, type Column, timeColumn } from '../../ui/tables/columns.js';
+import { DataTable } from '../../ui/tables/data-table.js';
 import { Dash, IsolatedText } from '../../ui/text/text.js';
 import { RelativeTime } from '../../ui/time/time.js';
-import { KeyLink } from './backlog-section.js';
+import { keyColumn } from './backlog-section.js';
 
 /** A key that is both paused and limited has two rows, because each part has its own reason and end. */
 type Row = Omit<KeyOverride, 'pause'> & {
@@ -40,7 +41,7 @@ const textCell = (text: string | null) =>
 const title = 'Paused and limited keys';
 
 const columns: readonly Column<Row>[] = [
-  { name: 'Limit key', cell: ({ queue, limitKey }) => <KeyLink queue={queue} limitKey={limitKey} /> },
+  keyColumn(),
   { name: 'Override', cell: (row) => textCell(describeOverride(row)) },
   { name: 'Reason', showsOnPhone: false, cell: ({ terms }) => textCell(terms.reason) },
   {

@@ -1,7 +1,9 @@
 import type { KeyOverride } from '@spool/contracts';
 import { StatusBadge } from '../../features/tasks/task-status.js';
 import { formatCounted } from '../../ui/format.js';
-import { IsolatedText, showMarks } from '../../ui/text/text.js';
+import { showMarks } from '../../ui/text/direction-marks.js';
+import { NameList, Neighbours } from '../../ui/text/name.js';
+import { cutAmong } from '../../ui/text/short-names.js';
 import './paused-keys-badge.css';
 
 export interface ReadOverrides {
@@ -21,7 +23,12 @@ export const PausedKeysBadge = ({ queue, items, isWhole }: ReadOverrides & { rea
   return (
     <span className="paused-keys" title={showMarks(`Paused keys: ${names}`)}>
       <StatusBadge status="paused" label={`${bound}${formatCounted(keys.length, 'key')} paused`} />
-      <IsolatedText className="faint" text={names} />
+      <span className="faint">
+        <Neighbours value={cutAmong(keys)}>
+          <NameList names={keys.slice(0, namedKeys)} />
+        </Neighbours>
+        {keys.length > namedKeys && ', …'}
+      </span>
     </span>
   );
 };

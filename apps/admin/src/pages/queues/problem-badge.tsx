@@ -1,7 +1,7 @@
 import type { HealthProblem, HealthProblemKind } from '@spool/contracts';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { hasDeadTasks, linesOf } from '../../features/problems/problem-groups.js';
-import { showMarks } from '../../ui/text/text.js';
+import { showMarks } from '../../ui/text/direction-marks.js';
 import '../../features/problems/problem-list.css';
 
 /** Null for what the row of a queue shows anyway. It also shows the dead tasks that the queue keeps. */

@@ -1,11 +1,12 @@
 import type { PushResponse } from '@spool/contracts';
 import { usePushResponses } from '../../api/push.js';
 import { taskColumn } from '../../features/addresses/links.js';
-import { ErrorCause } from '../../features/errors/error-cause.js';
+import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import { PartResult } from '../../features/reads/query-result.js';
 import { StatusBadge } from '../../features/tasks/task-status.js';
 import { formatPreciseDuration } from '../../ui/format.js';
-import { DataTable, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { timeColumn, type Column } from '../../ui/tables/columns.js';
+import { DataTable } from '../../ui/tables/data-table.js';
 import { Dash } from '../../ui/text/text.js';
 import { RelativeTime, useNow } from '../../ui/time/time.js';
 
@@ -18,7 +19,9 @@ const columns: readonly Column<PushResponse>[] = [
     ),
   },
   taskColumn('Task', ({ taskId }) => taskId, { showsOnPhone: false }),
-  { name: 'Error', cell: ({ error }) => (error === null ? <Dash /> : <ErrorCause inline error={error} />) },
+  errorColumnOf(({ error, headline }) =>
+    error === null ? <Dash /> : <ErrorCause inline error={error} headline={headline} />,
+  ),
   {
     name: 'Took',
     width: 80,

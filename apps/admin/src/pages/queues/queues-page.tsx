@@ -16,7 +16,7 @@ import { ActionButton } from '../../ui/buttons/buttons.js';
 import { formatCount } from '../../ui/format.js';
 import { ChoiceFilter, TextFilter } from '../../ui/forms/filters.js';
 import { Page, PageActions } from '../../ui/page/page.js';
-import { actionsColumn, countColumn, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { actionsColumn, countColumn, timeColumn, type Column } from '../../ui/tables/columns.js';
 import { Count, Dash, IsolatedText } from '../../ui/text/text.js';
 import { PausedKeysBadge, type ReadOverrides } from './paused-keys-badge.js';
 import { ProblemBadge } from './problem-badge.js';
@@ -58,6 +58,8 @@ const rateColumn = (
 
 const nameColumn = ({ problems = [], overrides }: QueueExtras): Column<Queue> => ({
   name: 'Queue',
+  namesOf: ({ name }) => [name],
+  hasOwnLineOnPhone: true,
   cell: ({ name, paused, pauseReason, breakerStatus }) => (
     <span className="with-paused-keys">
       <span className="member queue-name" title={name}>

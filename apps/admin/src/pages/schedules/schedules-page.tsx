@@ -7,7 +7,8 @@ import { LiveTable } from '../../features/reads/live-table.js';
 import { StatusBadge } from '../../features/tasks/task-status.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
 import { Page, PageActions } from '../../ui/page/page.js';
-import { actionsColumn, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { actionsColumn, timeColumn, type Column } from '../../ui/tables/columns.js';
+import { Name } from '../../ui/text/name.js';
 import { IsolatedText, UntrustedText } from '../../ui/text/text.js';
 import { SchedulePanel } from './schedule-form.js';
 import { SchedulePauseControl } from './schedule-page.js';
@@ -28,10 +29,12 @@ const OutcomeDots = ({ lastRuns }: Pick<Schedule, 'lastRuns'>) => (
 const scheduleColumns: readonly Column<Schedule>[] = [
   {
     name: 'Schedule',
+    namesOf: ({ name }) => [name],
+    widthBesideName: 80,
     cell: ({ name, paused, note }) => (
       <span className="member">
         <Link to="/schedules/$schedule" params={{ schedule: name }}>
-          <bdi>{name}</bdi>
+          <Name text={name} isPlain />
         </Link>
         {paused && <StatusBadge status="paused" />}
         {note !== null && <IsolatedText className="faint" title={note} text={note} />}
@@ -40,10 +43,11 @@ const scheduleColumns: readonly Column<Schedule>[] = [
   },
   {
     name: 'Times',
+    wishedWidth: 320,
     showsOnPhone: false,
     cell: ({ specs }) => <UntrustedText text={specs.map(describeSpec).join('; ')} />,
   },
-  queueColumn(140),
+  queueColumn(),
   {
     name: 'Last runs',
     width: 84,

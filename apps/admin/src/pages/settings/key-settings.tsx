@@ -12,8 +12,14 @@ import { LiveTable } from '../../features/reads/live-table.js';
 import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
 import { dayMs, hourMs } from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
-import { actionsColumn, timeColumn, type Column } from '../../ui/tables/data-table.js';
-import { IsolatedText } from '../../ui/text/text.js';
+import {
+  actionsColumn,
+  nameColumn,
+  nameListColumn,
+  timeColumn,
+  type Column,
+} from '../../ui/tables/columns.js';
+import { Name } from '../../ui/text/name.js';
 import { RelativeTime, timeOfField, useZone, zoneName } from '../../ui/time/time.js';
 import { type SettingsPartProps } from './operator-settings.js';
 
@@ -174,19 +180,17 @@ const RotateAction = ({ apiKey: { id, name } }: { readonly apiKey: ApiKey }) => 
 };
 
 const columns: readonly Column<ApiKey>[] = [
-  { name: 'Name', cell: ({ name }) => <IsolatedText title={name} text={name} /> },
+  nameColumn('Name', ({ name }) => name, {
+    hasOwnLineOnPhone: true,
+    cell: ({ name }) => <Name text={name} isPlain />,
+  }),
   { name: 'Id', width: 112, cell: ({ id }) => <span className="untrusted">{id}</span> },
   {
     name: 'Permissions',
     showsOnPhone: false,
     cell: ({ scopes }) => <span title={scopes.join(', ')}>{scopes.join(', ')}</span>,
   },
-  {
-    name: 'Queues',
-    width: 140,
-    showsOnPhone: false,
-    cell: ({ queues }) => <bdi className="untrusted">{queues.join(', ')}</bdi>,
-  },
+  nameListColumn('Queues', ({ queues }) => queues),
   timeColumn('Last used', ({ lastUsedAt }) => lastUsedAt, { showsOnPhone: false }),
   timeColumn('Expires', ({ expiresAt }) => expiresAt, {
     showsOnPhone: false,

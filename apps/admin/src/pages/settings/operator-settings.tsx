@@ -33,7 +33,8 @@ import { QueryResult } from '../../features/reads/query-result.js';
 import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
 import { afterSave } from '../../ui/forms/unsaved-edits.js';
 import { Facts, PageActions, Section, SidePanel } from '../../ui/page/page.js';
-import type { Column } from '../../ui/tables/data-table.js';
+import { nameColumn, nameListColumn, type Column } from '../../ui/tables/columns.js';
+import { Name } from '../../ui/text/name.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import { AbsoluteTime, RelativeTime } from '../../ui/time/time.js';
 
@@ -312,13 +313,11 @@ export const OperatorPanels = ({ search, onSearch }: SettingsPartProps) => {
 };
 
 const columns: readonly Column<Operator>[] = [
-  { name: 'Name', cell: (operator) => <IsolatedText title={operator.username} text={operator.username} /> },
+  nameColumn('Name', ({ username }) => username, {
+    cell: ({ username }) => <Name text={username} isPlain />,
+  }),
   { name: 'Role', width: 90, cell: ({ role }) => role },
-  {
-    name: 'Queues',
-    showsOnPhone: false,
-    cell: ({ queues }) => <bdi className="untrusted">{queues.join(', ')}</bdi>,
-  },
+  nameListColumn('Queues', ({ queues }) => queues),
   { name: 'Signs in with', width: 130, showsOnPhone: false, cell: ({ source }) => sourceLabels[source] },
   {
     name: 'May sign in',

@@ -12,7 +12,7 @@ import { LiveTable } from '../../features/reads/live-table.js';
 import { describeError, QueryResult } from '../../features/reads/query-result.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
 import { Facts, Page, Section } from '../../ui/page/page.js';
-import { actionsColumn, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { actionsColumn, timeColumn, type Column } from '../../ui/tables/columns.js';
 import { IsolatedText, UntrustedText } from '../../ui/text/text.js';
 import { AbsoluteTime } from '../../ui/time/time.js';
 import { KeyPanel, KeySettings } from './key-settings.js';

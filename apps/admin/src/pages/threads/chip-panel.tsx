@@ -216,7 +216,9 @@ const FrontError = ({
 }: { readonly strip: OneStrip } & Pick<TaskSummary, 'id' | 'error'>) => {
   const { data } = useTask(id);
   const shown = (data && lastErrorOf(data)) ?? error;
-  return shown !== undefined && <ErrorCause error={shown} rootCause={strip.rootCause} />;
+  return (
+    shown !== undefined && <ErrorCause error={shown} rootCause={strip.rootCause} headline={strip.headline} />
+  );
 };
 
 interface FrontProps {

@@ -9,7 +9,7 @@ import { attemptColumn, errorColumn, typeColumn } from '../../features/tasks/tas
 import { TaskBadge } from '../../features/tasks/task-status.js';
 import { shortenId } from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
-import { timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { ageColumn, type Column } from '../../ui/tables/columns.js';
 
 const successorOf = ({ restartedAs, forwardedAs }: TaskSummary) => restartedAs ?? forwardedAs;
 
@@ -38,12 +38,12 @@ const columns: readonly Column<TaskSummary>[] = [
     widthBeforeId: 106,
     cell: (task) => <Outcome task={task} />,
   },
-  queueColumn(110),
-  { ...typeColumn, width: 130, showsOnPhone: true },
+  queueColumn(),
+  { ...typeColumn, showsOnPhone: true, hasOwnLineOnPhone: true },
   { ...errorColumn, showsOnPhone: false },
   attemptColumn,
-  timeColumn('Enqueued', ({ enqueuedAt }) => enqueuedAt, { showsOnPhone: false }),
-  timeColumn('Finished', ({ finishedAt }) => finishedAt, { showsOnPhone: false }),
+  ageColumn('Enqueued', ({ enqueuedAt }) => enqueuedAt, { showsOnPhone: false }),
+  ageColumn('Finished', ({ finishedAt }) => finishedAt, { showsOnPhone: false }),
 ];
 
 interface ThreadProps {

@@ -13,7 +13,7 @@ import {
   type ThreadKey,
 } from '../../api/threads.js';
 import { HiddenTask, QueueLink, TaskLink } from '../../features/addresses/links.js';
-import { ErrorAbove, ErrorCause } from '../../features/errors/error-cause.js';
+import { ErrorAbove, ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import { BelowProblems } from '../../features/problems/subject-problems.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { FactSkeletons, PartResult, PartUnknown, QueryResult } from '../../features/reads/query-result.js';
@@ -24,8 +24,7 @@ import { threadTaskRows, type ThreadTaskRow } from '../../features/threads/threa
 import type { TimeSpan } from '../../ui/charts/time-axis.js';
 import { formatCounted } from '../../ui/format.js';
 import { Page, PageActions, Section } from '../../ui/page/page.js';
-import { actionsColumn, type Column } from '../../ui/tables/data-table.js';
-import { UntrustedText } from '../../ui/text/text.js';
+import { actionsColumn, nameColumn, type Column } from '../../ui/tables/columns.js';
 import { RelativeTime, useNow } from '../../ui/time/time.js';
 import { idOfPanelError, StripWithPanel, type LiveThread } from './chip-panel.js';
 import { FinishedTasks } from './finished-tasks.js';
@@ -48,7 +47,7 @@ const leadingColumns: readonly Column<ThreadTaskRow>[] = [
   },
   {
     name: 'Task',
-    width: 96,
+    width: 64,
     idOf: (row) => (row.kind === 'hidden' ? null : row.task.id),
     cell: (row) => (row.kind === 'hidden' ? <HiddenTask /> : <TaskLink id={row.task.id} />),
   },
@@ -59,16 +58,11 @@ const leadingColumns: readonly Column<ThreadTaskRow>[] = [
   },
   {
     name: 'Queue',
-    width: 120,
+    namesOf: (row) => (row.kind === 'hidden' ? [] : [row.task.queue]),
     showsOnPhone: false,
     cell: (row) => row.kind !== 'hidden' && <QueueLink queue={row.task.queue} />,
   },
-  {
-    name: 'Type',
-    width: 150,
-    showsOnPhone: false,
-    cell: (row) => row.kind !== 'hidden' && row.task.type !== null && <UntrustedText text={row.task.type} />,
-  },
+  nameColumn('Type', (row) => (row.kind === 'hidden' ? null : row.task.type), { hasOwnLineOnPhone: true }),
 ];
 
 const columnsOf = (
@@ -76,18 +70,22 @@ const columnsOf = (
   holdingId: string | undefined,
 ): readonly Column<ThreadTaskRow>[] => [
   ...leadingColumns,
-  {
-    name: 'Error',
-    showsOnPhone: false,
-    cell: (row) =>
+  errorColumnOf(
+    (row) =>
       row.kind !== 'hidden' &&
       row.task.error !== undefined &&
       (row.task.id === idOfErrorAbove ? (
         <ErrorAbove />
       ) : (
-        <ErrorCause inline error={row.task.error} rootCause={row.task.rootCause} />
+        <ErrorCause
+          inline
+          error={row.task.error}
+          rootCause={row.task.rootCause}
+          headline={row.task.headline}
+        />
       )),
-  },
+    { showsOnPhone: false },
+  ),
   {
     name: 'Attempt',
     width: 80,

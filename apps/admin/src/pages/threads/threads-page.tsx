@@ -4,7 +4,7 @@ import { getRouteApi } from '@tanstack/react-router';
 import { useHeldThreads, useLargestThreads, useThreadStrips } from '../../api/threads.js';
 import { threadColumn } from '../../features/addresses/links.js';
 import type { ThreadsSearch } from '../../features/addresses/search.js';
-import { ErrorCause } from '../../features/errors/error-cause.js';
+import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import { BulkMenu } from '../../features/operations/bulk-menu.js';
 import { QueueFilter } from '../../features/queues/queue-filter.js';
 import { LiveTable } from '../../features/reads/live-table.js';
@@ -14,7 +14,7 @@ import { ThreadMeaning } from '../../features/threads/thread-meaning.js';
 import { formatCount } from '../../ui/format.js';
 import { TextFilter } from '../../ui/forms/filters.js';
 import { Page, PageActions } from '../../ui/page/page.js';
-import { countColumn, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { ageColumn, countColumn, timeColumn, type Column } from '../../ui/tables/columns.js';
 import { Dash, IsolatedText, UntrustedText } from '../../ui/text/text.js';
 import { RelativeTime } from '../../ui/time/time.js';
 import '../../features/threads/thread.css';
@@ -22,27 +22,28 @@ import '../../features/threads/thread.css';
 const route = getRouteApi('/console/threads');
 
 const columns: readonly Column<ThreadSummary>[] = [
-  threadColumn(),
+  threadColumn({ hasOwnLineOnPhone: true }),
   countColumn('Tasks', ({ size }) => size, { meaning: 'The tasks of the thread that wait or run.' }),
   timeColumn('Began', ({ since }) => since),
 ];
 
-const HoldReason = ({ hold: { reason, deadTaskId, rootCause } }: { readonly hold: HeldThread }) => {
+const HoldReason = ({ hold: { reason, deadTaskId, rootCause, headline } }: { readonly hold: HeldThread }) => {
   if (deadTaskId === undefined) return <UntrustedText text={reason} />;
   if (rootCause === undefined) return `Task ${deadTaskId} died`;
   return (
     <>
-      Task {deadTaskId} died of <ErrorCause inline error={rootCause} rootCause={rootCause} />
+      Task {deadTaskId} died:{' '}
+      <ErrorCause inline error={rootCause} rootCause={rootCause} headline={headline} />
     </>
   );
 };
 
 const holdColumns: readonly Column<HeldThread>[] = [
   threadColumn(),
-  { name: 'Reason', cell: (hold) => <HoldReason hold={hold} /> },
-  countColumn('Tasks', ({ size }) => size),
-  timeColumn('Hold began', ({ heldAt }) => heldAt),
-  { name: 'By', width: 160, showsOnPhone: false, cell: ({ heldBy }) => <IsolatedText text={heldBy} /> },
+  errorColumnOf((hold) => <HoldReason hold={hold} />, { name: 'Reason' }),
+  countColumn('Tasks', ({ size }) => size, { width: 56 }),
+  ageColumn('Hold began', ({ heldAt }) => heldAt),
+  { name: 'By', width: 120, showsOnPhone: false, cell: ({ heldBy }) => <IsolatedText text={heldBy} /> },
   {
     name: 'Ends',
     width: 120,

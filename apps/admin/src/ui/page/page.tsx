@@ -4,7 +4,8 @@ import { OutsideMenu } from '../buttons/action-menu.js';
 import { useKeyCommands } from '../keys.js';
 import { observable, useObservable } from '../observable.js';
 import { Scroller } from '../tables/scroller.js';
-import { IsolatedText, showMarks, visibleNode } from '../text/text.js';
+import { showMarks } from '../text/direction-marks.js';
+import { IsolatedText, visibleNode } from '../text/text.js';
 import './page.css';
 
 interface PageProps {

@@ -16,134 +16,17 @@ import {
   useState,
   type CSSProperties,
   type MouseEvent,
-  type ReactNode,
 } from 'react';
 import { useKeyCommands, type KeyCommand } from '../keys.js';
 import { useIsInPanel } from '../page/page.js';
+import { Neighbours } from '../text/name.js';
+import { cutAmong, type CutName } from '../text/short-names.js';
 import { Term } from '../text/term.js';
-import { Count } from '../text/text.js';
-import { RelativeTime } from '../time/time.js';
+import type { Column } from './columns.js';
+import { cellClasses, gridVariables, nameWidthsOf, rowHeightOf, type NameWidths } from './grid.js';
 import { useScroller } from './scroller.js';
 import type { Selection } from './selection.js';
 import './table.css';
-
-/** A column of a table. Widths are in pixels, and depend on no content but the length of ids. */
-export interface Column<Row> {
-  readonly name: string;
-  /** Explains a name that a newcomer would have to guess. */
-  readonly meaning?: string;
-  readonly cell: (row: Row) => ReactNode;
-  /** Columns without a width share the remaining width. */
-  readonly width?: number;
-  /** The id in a cell. The column grows to fit the longest, because a failover or a restore makes ids 15 digits long. */
-  readonly idOf?: (row: Row) => string | null | undefined;
-  /** The room for what a cell shows before its id. */
-  readonly widthBeforeId?: number;
-  readonly align?: 'end';
-  /** Whether the column is shown in a table as narrow as a phone; true by default. */
-  readonly showsOnPhone?: boolean;
-  /** Whether the column is shown in a narrow table, such as beside a panel; as on a phone by default. */
-  readonly showsWhenNarrow?: boolean;
-  readonly isHeaderHidden?: boolean;
-  /** Whether a cell can have a second line. The rows are then higher at every width, so that a panel moves none. */
-  readonly hasTwoLines?: boolean;
-}
-
-/** Fits the longest relative time, `23 h 59 min ago`, in one line. */
-const timeWidth = 114;
-const countWidth = 84;
-
-/** A column of relative times. */
-export const timeColumn = <Row,>(
-  name: string,
-  at: (row: Row) => string | null | undefined,
-  options: Partial<Column<Row>> = {},
-): Column<Row> => ({
-  name,
-  width: timeWidth,
-  align: 'end',
-  cell: (row) => <RelativeTime at={at(row)} />,
-  ...options,
-});
-
-/** A column of counts; zero is dimmed. */
-export const countColumn = <Row,>(
-  name: string,
-  count: (row: Row) => number,
-  options: Partial<Column<Row>> = {},
-): Column<Row> => ({
-  name,
-  width: countWidth,
-  align: 'end',
-  cell: (row) => <Count count={count(row)} />,
-  ...options,
-});
-
-/** A column of buttons or links, whose heading is for screen readers only. */
-export const actionsColumn = <Row,>(
-  width: number,
-  cell: Column<Row>['cell'],
-  options: Partial<Column<Row>> = {},
-): Column<Row> => ({ name: 'Actions', width, align: 'end', isHeaderHidden: true, cell, ...options });
-
-const minFlexibleWidth = 120;
-const checkboxWidth = 32;
-const maxPhoneWidth = 116;
-
-const isOnPhone = <Row,>({ showsOnPhone = true }: Column<Row>): boolean => showsOnPhone;
-const isWhenNarrow = <Row,>(column: Column<Row>): boolean => column.showsWhenNarrow ?? isOnPhone(column);
-
-/** A digit is 7.2 pixels wide, and some browsers round that up. */
-const digitWidth = 7.5;
-const cellPadding = 12;
-
-/** The width that shows every id of a column whole; 0 without ids. */
-const idsWidthOf = <Row,>({ idOf, widthBeforeId = 0 }: Column<Row>, rows: readonly Row[]): number => {
-  if (idOf === undefined) return 0;
-  const digits = rows.reduce((most, row) => Math.max(most, idOf(row)?.length ?? 0), 0);
-  return digits === 0 ? 0 : Math.ceil(widthBeforeId + digits * digitWidth + cellPadding);
-};
-
-const track = <Row,>({ width }: Column<Row>, idsWidth: number): string =>
-  width === undefined
-    ? `minmax(${Math.max(minFlexibleWidth, idsWidth)}px, 1fr)`
-    : `${Math.max(width, idsWidth)}px`;
-
-/** Text is truncated on a phone. Ids are not, and neither are buttons, whose columns have a hidden header. */
-const phoneTrack = <Row,>({ isHeaderHidden, width }: Column<Row>, idsWidth: number): string => {
-  if (width === undefined) return `minmax(${idsWidth}px, 1fr)`;
-  return isHeaderHidden === true
-    ? `${width}px`
-    : `minmax(${idsWidth}px, ${Math.min(width, maxPhoneWidth)}px)`;
-};
-
-/** The grid of a table's rows at each width, as CSS variables. */
-const gridVariables = <Row,>(
-  columns: readonly Column<Row>[],
-  rows: readonly Row[],
-  hasSelection: boolean,
-) => {
-  const first = hasSelection ? [`${checkboxWidth}px`] : [];
-  const idsWidths = new Map(columns.map((column) => [column, idsWidthOf(column, rows)]));
-  const join = (shown: readonly Column<Row>[], trackOf: typeof track) =>
-    [...first, ...shown.map((column) => trackOf(column, idsWidths.get(column) ?? 0))].join(' ');
-  return {
-    '--grid-wide': join(columns, track),
-    '--grid-narrow': join(columns.filter(isWhenNarrow), track),
-    '--grid-phone': join(columns.filter(isOnPhone), phoneTrack),
-  };
-};
-
-/** The classes of a column's cells. */
-const cellClasses = <Row,>(column: Column<Row>): string =>
-  [
-    'cell',
-    column.align === 'end' && 'cell-end',
-    !isOnPhone(column) && 'cell-not-on-phone',
-    !isWhenNarrow(column) && 'cell-not-when-narrow',
-  ]
-    .filter((name) => name !== false)
-    .join(' ');
 
 /** The data of a table, and the actions on its rows. */
 export interface DataTableProps<Row> {
@@ -161,9 +44,6 @@ export interface DataTableProps<Row> {
   readonly onVisible?: ((first: number, last: number) => void) | undefined;
 }
 
-const rowHeightPx = 32;
-const twoLineRowHeightPx = 42;
-const phoneRowHeightPx = 44;
 /** The line above a list, and its headings. */
 const stickyHeightPx = 58;
 const overscanRows = 12;
@@ -180,12 +60,14 @@ const useScrollMargin = (scroller: HTMLElement | null, rowCount: number) => {
   return { body, margin };
 };
 
+/** Whether the window is as narrow as a phone. The style sheets use the same width. */
+export const useIsPhone = (): boolean =>
+  useMediaQuery('(max-width: 640px)', false, { getInitialValueInEffect: false });
+
 /** Computes the rows on the screen and their height, and reports them to `onVisible`. */
 const useVisibleRows = <Row,>({ rows: { length: rowCount }, columns, onVisible }: DataTableProps<Row>) => {
   const scroller = useScroller();
-  const isPhone = useMediaQuery('(max-width: 640px)') ?? false;
-  const deskHeight = columns.some(({ hasTwoLines }) => hasTwoLines) ? twoLineRowHeightPx : rowHeightPx;
-  const rowHeight = isPhone ? phoneRowHeightPx : deskHeight;
+  const rowHeight = rowHeightOf(columns, useIsPhone());
   const { body, margin } = useScrollMargin(scroller, rowCount);
   // oxlint-disable-next-line react/incompatible-library -- the React Compiler is not in use
   const virtualizer = useVirtualizer({
@@ -237,6 +119,28 @@ const useTableModel = <Row,>(
     [columns],
   );
   return useTable({ features, columns: definitions, data });
+};
+
+/** The columns of names keep the widths that their first rows asked for, so that rows which arrive later move none. */
+const useNameWidths = <Row,>(columns: readonly Column<Row>[], rows: readonly Row[]): NameWidths => {
+  const [known, setKnown] = useState(() => (rows.length === 0 ? {} : nameWidthsOf(columns, rows)));
+  const added = columns.filter(({ name, namesOf }) => namesOf !== undefined && !Object.hasOwn(known, name));
+  if (added.length > 0 && rows.length > 0) setKnown({ ...known, ...nameWidthsOf(added, rows) });
+  return known;
+};
+
+/** In a long list, a name has at least this many rows above and below as its neighbours. */
+const neighbourRows = 100;
+
+/** Returns for each column the neighbours of its names. */
+const useNeighbours = <Row,>({ columns, rows }: DataTableProps<Row>, firstShown: number) => {
+  const from = (Math.floor(firstShown / neighbourRows) - 1) * neighbourRows;
+  return useMemo(() => {
+    const near = rows.slice(Math.max(0, from), from + 4 * neighbourRows);
+    return columns.map(
+      ({ namesOf }) => namesOf && cutAmong(near.flatMap(namesOf).flatMap((name) => name ?? [])),
+    );
+  }, [columns, rows, from]);
 };
 
 const isOnRow = (): boolean => Boolean(document.activeElement?.closest('.table-row'));
@@ -331,6 +235,7 @@ interface BodyRowProps<Row> {
   readonly model: TableRow<typeof features, IndexedRow<Row>>;
   readonly rowHeight: number;
   readonly keys: ReturnType<typeof useRowKeys>;
+  readonly neighbours: readonly (CutName | undefined)[];
 }
 
 const headRows = 1;
@@ -343,7 +248,7 @@ const isOnControl = ({ target, currentTarget }: MouseEvent): boolean =>
 const hasSelectedText = (): boolean => (window.getSelection()?.toString() ?? '') !== '';
 
 /** One row. A click opens it, unless it is on a control. */
-const BodyRow = <Row,>({ table, model, rowHeight, keys }: BodyRowProps<Row>) => {
+const BodyRow = <Row,>({ table, model, rowHeight, keys, neighbours }: BodyRowProps<Row>) => {
   const { columns, rowKey, selection, openKey, onOpen, removed } = table;
   const { row, index } = model.original;
   const key = rowKey(row);
@@ -377,11 +282,12 @@ const BodyRow = <Row,>({ table, model, rowHeight, keys }: BodyRowProps<Row>) => 
         <SelectCell rowId={key} name={table.rowName?.(row) ?? key} selection={selection} />
       )}
       {model.getAllCells().map((cell, position) => {
-        const column = columns[position];
+        const [column, cutName] = [columns[position], neighbours[position]];
+        const content = flexRender(cell.column.columnDef.cell, cell.getContext());
         return (
           column !== undefined && (
             <td className={cellClasses(column)} key={cell.id}>
-              {flexRender(cell.column.columnDef.cell, cell.getContext())}
+              {cutName === undefined ? content : <Neighbours value={cutName}>{content}</Neighbours>}
             </td>
           )
         );
@@ -400,7 +306,12 @@ export const DataTable = <Row,>(props: DataTableProps<Row>) => {
   const table = useTableModel(columns, rows, shown);
   const keys = useRowKeys(props, scrollTo);
   const hasSelection = selection !== undefined;
-  const grid = useMemo(() => gridVariables(columns, rows, hasSelection), [columns, rows, hasSelection]);
+  const nameWidths = useNameWidths(columns, rows);
+  const neighbours = useNeighbours(props, shown.first);
+  const grid = useMemo(
+    () => gridVariables(columns, { rows, nameWidths, hasSelection }),
+    [columns, rows, nameWidths, hasSelection],
+  );
   return (
     <table
       className="data-table"
@@ -432,6 +343,7 @@ export const DataTable = <Row,>(props: DataTableProps<Row>) => {
             model={model}
             rowHeight={rowHeight}
             keys={keys}
+            neighbours={neighbours}
           />
         ))}
       </tbody>
@@ -452,7 +364,7 @@ export const RowSkeletons = <Row,>({ columns, hasSelection }: RowSkeletonsProps<
   <output
     className="data-table"
     aria-label="Loading"
-    style={gridVariables(columns, [], hasSelection) as CSSProperties}
+    style={gridVariables(columns, { rows: [], nameWidths: {}, hasSelection }) as CSSProperties}
   >
     <span className="table-head" />
     {Array.from({ length: skeletonRows }, (_, row) => (

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { formatCount } from '../format.js';
+import { codePoint, directionMark, showMarks } from './direction-marks.js';
 import './text.css';
 
 /** A dash in the place of a missing value. */
@@ -9,18 +10,6 @@ export const Dash = () => <span className="faint">–</span>;
 export const Count = ({ count }: { readonly count: number }) => (
   <span className={count === 0 ? 'faint' : undefined}>{formatCount(count)}</span>
 );
-
-const directionMark = /([\u061C\u200E\u200F\u202A-\u202E\u2066-\u2069])/u;
-
-const codePoint = (mark: string): string =>
-  `U+${(mark.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
-
-/** A text with its direction marks as codes, for places without markup: a tooltip, the title of the window. */
-export const showMarks = (text: string): string =>
-  text
-    .split(directionMark)
-    .map((part, index) => (index % 2 === 0 ? part : `[${codePoint(part)}]`))
-    .join('');
 
 /** A text whose invisible direction marks are shown by their code, so that they cannot make it look like another. */
 export const VisibleText = ({ text }: { readonly text: string }) =>
@@ -55,23 +44,10 @@ export const IsolatedText = ({ text, className, title }: IsolatedTextProps) => (
   </bdi>
 );
 
-/** Ids longer than this are cut in the middle where they do not fit: they differ in their ends. */
-const maxWholeCharacters = 24;
-const endCharacters = 10;
-
-const isLongId = (text: string): boolean =>
-  text.length > maxWholeCharacters && !/\s/.test(text) && !directionMark.test(text);
-
-/** An id or a name from outside, as plain text whose direction does not affect its surroundings. */
-export const UntrustedText = ({ text }: { readonly text: string }) =>
-  isLongId(text) ? (
-    <bdi className="untrusted long-id" title={text}>
-      <span>{text.slice(0, -endCharacters)}</span>
-      <span>{text.slice(-endCharacters)}</span>
-    </bdi>
-  ) : (
-    <IsolatedText className="untrusted" title={text} text={text} />
-  );
+/** A value from outside, as plain text whose direction does not affect its surroundings. */
+export const UntrustedText = ({ text }: { readonly text: string }) => (
+  <IsolatedText className="untrusted" title={text} text={text} />
+);
 
 /** A long text from outside with its line breaks. `label` names the block for screen readers. */
 export const UntrustedBlock = ({ label, text }: { readonly label: string; readonly text: string }) => (

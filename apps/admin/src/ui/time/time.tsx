@@ -1,5 +1,12 @@
 import { useSyncExternalStore } from 'react';
-import { formatRelativeTime, formatTime, fromDateField, type TimeZone } from '../format.js';
+import {
+  formatDuration,
+  formatRelativeTime,
+  formatRoughDuration,
+  formatTime,
+  fromDateField,
+  type TimeZone,
+} from '../format.js';
 import { storedObservable, useObservable } from '../observable.js';
 import { Dash } from '../text/text.js';
 import { serverNowMs } from './clock.js';
@@ -67,13 +74,13 @@ interface TimeProps {
 }
 
 /** A time relative to now, with the absolute time on hover; a dash for none. */
-export const RelativeTime = ({ at }: TimeProps) => {
+export const RelativeTime = ({ at, isRough = false }: TimeProps & { readonly isRough?: boolean }) => {
   const now = useNow();
   const zone = zoneName(useZone());
   if (at === null || at === undefined) return <Dash />;
   return (
     <time className="time" dateTime={at} title={formatTime(at, zone)}>
-      {formatRelativeTime(at, now)}
+      {formatRelativeTime(at, now, isRough ? formatRoughDuration : formatDuration)}
     </time>
   );
 };

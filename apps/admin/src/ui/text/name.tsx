@@ -1,0 +1,142 @@
+import {
+  createContext,
+  Fragment,
+  use,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  type CSSProperties,
+  type ReactNode,
+} from 'react';
+import { showMarks } from './direction-marks.js';
+import { cutAmong, type CutName, type NamePart } from './short-names.js';
+import { VisibleText } from './text.js';
+import './name.css';
+
+/** The names beside which a {@link Name} stands. It keeps what tells it from them. */
+export const Neighbours = createContext<CutName>(cutAmong([]));
+
+/** The room of a name that does not fit. */
+interface Room {
+  readonly widthPx: number;
+  /** The width of the whole name on the page. It changes when a font arrives. */
+  readonly wholePx: number;
+  readonly font: string;
+  readonly fontSize: string;
+}
+
+/** The box of a name is laid out for the whole name, so a cut never changes the room. */
+const roomOf = (box: HTMLElement): Room | null => {
+  const { clientWidth: widthPx, scrollWidth: wholePx } = box;
+  if (wholePx <= widthPx) return null;
+  const { fontWeight, fontSize, fontFamily } = getComputedStyle(box);
+  return { widthPx, wholePx, font: `${fontWeight} ${fontSize} ${fontFamily}`, fontSize };
+};
+
+const useRoom = (text: string) => {
+  const box = useRef<HTMLElement>(null);
+  const [room, setRoom] = useState<Room | null>(null);
+  useLayoutEffect(() => {
+    const element = box.current;
+    if (element === null || text === '') return undefined;
+    const measure = (): void => {
+      const now = roomOf(element);
+      setRoom((before) => (JSON.stringify(before) === JSON.stringify(now) ? before : now));
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    document.fonts.addEventListener('loadingdone', measure);
+    return () => {
+      observer.disconnect();
+      document.fonts.removeEventListener('loadingdone', measure);
+    };
+  }, [text]);
+  return { box, room };
+};
+
+const canvas = document.createElement('canvas').getContext('2d');
+
+/** Widths are rounded to whole pixels, and letters lose their kerning at a cut. */
+const tolerancePx = 2;
+
+const partsIn = ({ widthPx, wholePx, font }: Room, text: string, cutName: CutName): readonly NamePart[] => {
+  if (canvas === null) return [{ text, isCut: false }];
+  canvas.font = font;
+  const widthOf = (part: string): number => canvas.measureText(showMarks(part)).width;
+  // A canvas can set text a little narrower than the page does.
+  const scale = Math.max(1, wholePx / widthOf(text));
+  return cutName(text, (part) => part !== text && widthOf(part) * scale <= widthPx - tolerancePx);
+};
+
+const cutNameAround = (node: Node): Element | null | undefined =>
+  (node instanceof Element ? node : node.parentElement)?.closest('.name:has(.name-cut)');
+
+// A pointer cannot select the part of a name that is cut, so a copy that begins or ends in such a name takes all of it.
+document.addEventListener('copy', () => {
+  const selection = document.getSelection();
+  if (selection === null || selection.isCollapsed) return;
+  const range = selection.getRangeAt(0);
+  const [first, last] = [cutNameAround(range.startContainer), cutNameAround(range.endContainer)];
+  if (first) range.setStart(first, 0);
+  if (last) range.setEnd(last, last.childNodes.length);
+});
+
+interface NameProps {
+  readonly text: string;
+  /** Uses the font of the text around it, as the names of queues and schedules do. Ids have a fixed-width font. */
+  readonly isPlain?: boolean;
+  /** The neighbours, if they are not those of the list. */
+  readonly among?: CutName | undefined;
+}
+
+/**
+ * The name of a queue, thread, type, key, worker or schedule. In a table's cell or a `.cuts-names` it has one line,
+ * and loses what it shares with its neighbours if it does not fit. Elsewhere it is whole, and wraps. What is cut stays
+ * in the document, for copies and screen readers.
+ */
+export const Name = ({ text, isPlain = false, among }: NameProps) => {
+  const ofList = use(Neighbours);
+  const cutName = among ?? ofList;
+  const { box, room } = useRoom(text);
+  const parts = useMemo(() => room && partsIn(room, text, cutName), [room, text, cutName]);
+  const whole = showMarks(text);
+  return (
+    <bdi ref={box} className={isPlain ? 'name' : 'name untrusted'} title={whole} data-whole={whole}>
+      {parts?.map((part, index) =>
+        part.isCut ? (
+          <span key={index} className="name-cut" style={{ fontSize: room?.fontSize }}>
+            <span>
+              <VisibleText text={part.text} />
+            </span>
+          </span>
+        ) : (
+          <VisibleText key={index} text={part.text} />
+        ),
+      ) ?? <VisibleText text={text} />}
+    </bdi>
+  );
+};
+
+/** Several names in one line. They share its width, but leave each other enough to be read. */
+export const NameList = ({
+  names,
+  render = (name) => <Name text={name} isPlain />,
+}: {
+  readonly names: readonly string[];
+  readonly render?: (name: string) => ReactNode;
+}) => (
+  <span
+    className="name-list"
+    title={showMarks(names.join(', '))}
+    style={{ '--names': names.length } as CSSProperties}
+  >
+    {names.map((name, index) => (
+      <Fragment key={name}>
+        {index > 0 && <span className="name-comma">, </span>}
+        {render(name)}
+      </Fragment>
+    ))}
+  </span>
+);
