@@ -1,30 +1,165 @@
 import { z } from 'zod';
-import { errorSummary } from './error-summary.js';
+import { bodyStart, reasonInBody } from './headlines/bodies.js';
+import { reasonInText } from './headlines/sentences.js';
+import { isVague, oneLine, onlyStatusPhrase, reasonWord, statusIn } from './headlines/words.js';
 import { limits } from './limits.js';
-import { parseTrace } from './traces/parse-trace.js';
-import { rootCauseOf } from './traces/root-cause.js';
+import { type CauseChain, type ParsedTrace, parseTrace } from './traces/parse-trace.js';
+import { withoutPackage } from './traces/root-cause.js';
+import { messageCharacters, type TracedError } from './traces/trace.js';
 
 /** The member that accompanies `rootCause` in a list. */
 export const headline = z
   .string()
   .optional()
   .describe(
-    'The status and the reason of the error in one line. It is a guess, for display only. Absent if it equals the message of the root cause, or of the error if there is no `rootCause`.',
+    'The status and the reason of the error in one line. It is a guess, for display only. It may be absent if it equals the message of `rootCause`, or else that of the error.',
   );
 
-/** The status of an error, if it has one, and the sentence that gives its reason. */
-export const errorHeadline = (error: {
+interface ReportedError {
   readonly type: string | null;
   readonly message: string;
-  readonly stack?: string | null | undefined;
-}): string => {
-  const { message } = rootCauseOf(error, parseTrace(error.stack ?? '').chains[0]);
-  const status = /^\[?([45]\d\d) [A-Z]/.exec(message)?.[1];
-  const reason = /"(?:message|detail)": ?"([^"]{1,200})/.exec(message)?.[1];
-  const line = reason === undefined ? errorSummary(message) : [status ?? [], reason].flat().join(' · ');
-  return line
-    .replaceAll(/[\s\p{Cc}]+/gu, ' ')
-    .trim()
-    .slice(0, limits.listedErrorCharacters)
-    .toWellFormed();
+}
+
+interface Finding {
+  readonly status: string | undefined;
+  readonly reason: string;
+}
+
+/** Outside a body, only so much of each end of a message is read. */
+const endCharacters = 300;
+/** A body or an echoed input begins within so many characters. */
+const longestPreface = 1_000;
+const mostWrappers = 3;
+const fragmentCharacters = 12;
+const longestCode = 16;
+
+/** What database clients and validators append to the reason: the statement, its parameters, or the refused input. */
+const echoedInput =
+  /[ \n]\[(?:SQL: |parameters: |type=\w|(?:insert into|update|delete from|select) )|; SQL (?:\[|statement:)/;
+
+const colourCode = /\p{Cc}\[[\d;]{1,20}m/gu;
+
+/** The title of a page repeats the status. */
+const leadingStatus = /^(?:HTTP |Error |Status ){0,2}[45]\d\d\W{1,3}(?=[A-Z])/;
+
+const endsOf = (text: string, head: number, tail: number, gap = ' … '): string =>
+  text.length <= head + tail + gap.length
+    ? text
+    : `${text.slice(0, head).replace(/[\ud800-\udbff]$/, '')}${gap}${text.slice(-tail).replace(/^[\udc00-\udfff]/, '')}`;
+
+/** Spring writes the line breaks of a body as `<EOL>`. */
+const withLineBreaks = (text: string): string => text.replaceAll('<EOL>', '\n');
+
+/** The gap is ASCII, because V8 searches a text of single bytes much faster. */
+const proseOf = (text: string): string => withLineBreaks(endsOf(text, endCharacters, endCharacters, ' ... '));
+
+const hasOwnReason = (before: string): boolean =>
+  before.split(/: |\n/, 20).some((clause) => reasonWord.test(clause) && !isVague(clause));
+
+/** A member of a body can quote another body, which `depth` allows. */
+const findIn = (message: string, depth = 1): Finding => {
+  const echoAt = message.slice(0, longestPreface).search(echoedInput);
+  const own = echoAt > 0 ? message.slice(0, echoAt) : message;
+  const plain = own.includes('\u001b') ? own.replaceAll(colourCode, '') : own;
+  // A page needs no line breaks, because `<EOL>` is dropped with its tags.
+  const text = /[{[]<EOL>/.test(plain.slice(0, longestPreface)) ? withLineBreaks(plain) : plain;
+  const bodyAt = text.slice(0, longestPreface).search(bodyStart);
+  const before = proseOf(bodyAt < 0 ? text : text.slice(0, bodyAt));
+  const status = statusIn(before);
+  if (bodyAt < 0) return { status, reason: reasonInText(before) };
+  // An error that gives its own reason quotes data, and not a response.
+  const isData = status === undefined && text[bodyAt] === '{' && hasOwnReason(before);
+  const quoted = isData ? '' : reasonInBody(text.slice(bodyAt));
+  if (quoted === '') {
+    const isPage = text[bodyAt] === '<';
+    return {
+      status,
+      reason: isPage ? reasonInText(before) || 'A page without a title' : reasonInText(proseOf(text)),
+    };
+  }
+  const inner = depth > 0 ? findIn(quoted, depth - 1) : { status: undefined, reason: oneLine(quoted) };
+  return {
+    status: status ?? inner.status ?? statusIn(text.slice(bodyAt, bodyAt + endCharacters)),
+    reason: inner.reason.replace(leadingStatus, ''),
+  };
 };
+
+/** The reader of traces keeps only the beginning of a cause's message, and a body may have the reason behind that. */
+const wholeMessageOf = ({ message, heading, lines: own }: TracedError, { lines }: ParsedTrace): string => {
+  if (heading === null || (message.length < messageCharacters && own.length < 20)) return message;
+  const text = lines
+    .slice(heading, heading + 200)
+    .join('\n')
+    .slice(0, limits.errorMessageBytes);
+  const [whole = ''] = text.split(/\n(?:\s{1,20}at |Caused by: |The above exception|During handling)/, 1);
+  return whole.slice(Math.max(0, whole.indexOf(message.slice(0, 20))));
+};
+
+/** The messages of an error's chain, from the root cause outwards. The reported one is more exact than the printed. */
+const messagesOf = (error: ReportedError, trace: ParsedTrace): string[] => {
+  const [chain] = trace.chains;
+  const [root, ...wrappers] = chain;
+  const reported = endsOf(error.message, limits.errorMessageBytes, endCharacters, ' ... ');
+  if (wrappers.length === 0) return [reported || root.message];
+  const between = wrappers.slice(0, -1).slice(0, mostWrappers - 1);
+  return [wholeMessageOf(root, trace), ...between.map(({ message }) => message), reported];
+};
+
+const saysLittle = ({ reason }: Finding): boolean =>
+  !/\p{L}/u.test(reason.slice(0, 100)) ||
+  reason === 'null' ||
+  onlyStatusPhrase.test(reason) ||
+  statusIn(reason.slice(0, 100)) !== undefined;
+
+/** The root cause gives the reason, unless it has only a status or a fragment, and a wrapper says more. */
+const reasonOf = (root: Finding, outer: readonly string[], chain: CauseChain): string => {
+  const isFragment = root.reason.length < fragmentCharacters;
+  if (!saysLittle(root) && !isFragment) return root.reason;
+  const wrappers = outer
+    .map((message) => findIn(message.slice(0, longestPreface)))
+    .filter(({ reason }) => reason !== '');
+  const telling = wrappers
+    .filter((one) => !saysLittle(one) && !isVague(one.reason))
+    .map(({ reason }) => reason);
+  if (!saysLittle(root))
+    return telling.find((one) => one.slice(0, 2 * fragmentCharacters).includes(root.reason)) ?? root.reason;
+  const better =
+    telling[0] ??
+    (/\p{L}/u.test(root.reason) ? root.reason : wrappers.find(({ status }) => status !== undefined)?.reason);
+  if (better !== undefined || root.reason !== '') return better ?? root.reason;
+  // The class of a cause without a message is all that tells what happened.
+  const mute = chain.slice(0, -1).findLast(({ message }) => message === '')?.type ?? '';
+  return [withoutPackage(mute), wrappers[0]?.reason ?? ''].filter((part) => part !== '').join(' — ');
+};
+
+/** {@link errorHeadline} for a caller that has parsed the stack trace already. */
+export const headlineOfTrace = (error: ReportedError, trace: ParsedTrace): string => {
+  const [innermost = '', ...outer] = messagesOf(error, trace);
+  const root = findIn(innermost);
+  const reason = reasonOf(root, outer, trace.chains[0]);
+  const codes = [...trace.codes.keys()];
+  const label =
+    root.status ??
+    outer.map((message) => statusIn(message.slice(0, endCharacters))).find((one) => one !== undefined) ??
+    /^HTTP_?([3-5]\d\d)$/i.exec(error.type ?? '')?.[1] ??
+    codes.find((code) => /^[45]\d\d$/.test(code)) ??
+    codes.find((code) => code.length > 3 && (code.length <= longestCode || reason === ''));
+  const isRepeated =
+    label === undefined ||
+    reason
+      .slice(0, endCharacters)
+      .split(/[^\w-]+/)
+      .includes(label);
+  const line = isRepeated ? reason : [label, reason].filter((part) => part !== '').join(' · ');
+  const tail = 60;
+  return endsOf(line, limits.listedErrorCharacters - tail - 3, tail).toWellFormed();
+};
+
+/**
+ * The status or the code of an error, if it has one, and then the words that give its reason, as in
+ * "503 · Clearing is closed for maintenance". The shape of the message decides, and the result is a guess: it is for
+ * display, and must never group or select errors.
+ */
+export const errorHeadline = (
+  error: ReportedError & { readonly stack?: string | null | undefined },
+): string => headlineOfTrace(error, parseTrace((error.stack ?? '').slice(0, 2 * limits.errorStackBytes)));

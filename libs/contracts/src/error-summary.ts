@@ -21,15 +21,19 @@ const characterOf = (reference: string, name: string): string => {
   return /[\p{Cc}\p{Cs}]/u.test(character) ? reference : character;
 };
 
-/** The text of the first such element. A page that was truncated may end within it. */
-const textOf = (page: string, element: 'title' | 'h1'): string => {
-  const [, rest = ''] = page.split(new RegExp(`<${element}(?:\\s[^<>]*)?>`, 'i'), 2);
-  const [content = ''] = rest.split(new RegExp(`</${element}`, 'i'), 1);
-  return content
+/** Markup without its tags, as one line. */
+export const plainTextOf = (markup: string): string =>
+  markup
     .replaceAll(/<[^<>]*>/g, ' ')
     .replaceAll(/&(#\d+|#x[\da-f]+|[a-z]+);/gi, characterOf)
     .replaceAll(/\s+/g, ' ')
     .trim();
+
+/** The text of the first such element. A page that was truncated may end within it. */
+const textOf = (page: string, element: 'title' | 'h1'): string => {
+  const [, rest = ''] = page.split(new RegExp(`<${element}(?:\\s[^<>]*)?>`, 'i'), 2);
+  const [content = ''] = rest.split(new RegExp(`</${element}`, 'i'), 1);
+  return plainTextOf(content);
 };
 
 /** Whether the message of an error is an HTML page, as proxies send them. */

@@ -1,0 +1,300 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from '@jest/globals';
+import { errorHeadline } from './error-headline.js';
+import { limits } from './limits.js';
+
+const headlineOf = (message: string, stack?: string) => errorHeadline({ type: null, message, stack });
+const captured = JSON.parse(
+  readFileSync(path.join(import.meta.dirname, '../../test-bed/support/captured-errors.json'), 'utf8'),
+);
+
+describe('The headline of an error', () => {
+  it('gives the status and the reason of the errors that were captured from running libraries', () => {
+    expect(Object.fromEntries(captured.map(({ name, error }) => [name, errorHeadline(error)]))).toEqual({
+      'spring-502-html': '502 · Bad Gateway',
+      'spring-503-json': '503 · Clearing is closed for maintenance',
+      'spring-422-problem': '422 · Mandate MD-20931 was revoked by the debtor',
+      'spring-refused': 'ConnectException — I/O error on POST request for "127.0.0.1:47471": null',
+      'spring-409-wrapped': '409 · The cut-off time for same-day settlement has passed',
+      'feign-400-json': '400 · Postal code does not match the city (recipient.postalCode)',
+      'feign-429-json': '429 · Quota of 600 requests per minute exceeded',
+      'feign-timeout': 'Read timed out',
+      'hibernate-unique':
+        '23505 · Unique index or primary key violation: "PUBLIC.UK_INVOICE_NUMBER_INDEX_9 ON PUBLIC.INVOICE(INVOICE_NUMBER NULLS FIRST) VALUES ( /* 1 */ \'INV-2025-0412\' )"',
+      'hibernate-too-long':
+        '22001 · Value too long for column "REFERENCE CHARACTER VARYING(20)": "\'PO-2025-000481/warehouse-north\' (30)"',
+      'hibernate-optimistic-lock':
+        'Row was updated or deleted by another transaction (or unsaved-value mapping was incorrect): [com.example.billing.Invoice#1]',
+      'requests-429': '429 · Too Many Requests',
+      'requests-refused': '[Errno 111] Connection refused',
+      'requests-timeout':
+        "Read timed out. (read timeout=1) — HTTPConnectionPool(host='127.0.0.1', port=42799)",
+      'httpx-504': '504 · Gateway Timeout',
+      'httpx-refused': '[Errno 111] Connection refused',
+      'sqlalchemy-unique': 'UNIQUE constraint failed: labels.tracking_number',
+      'sqlalchemy-no-column': 'no such column: printed_at',
+      'pydantic-one-error': 'Input should be greater than 0 — weight_kg',
+      'pydantic-several-errors':
+        'Input should be a valid number, unable to parse string as a number — weight_kg',
+      'boto3-s3-no-such-key': 'The specified key does not exist.',
+      'boto3-dynamodb-throttled':
+        'The level of configured provisioned throughput for the table was exceeded. Consider increasing your provisioning level with the UpdateTable API.',
+      'axios-503': 'Request failed with status code 503',
+      'axios-refused': 'connect ECONNREFUSED 127.0.0.1:47471',
+      'axios-timeout': 'ECONNABORTED · timeout of 1500ms exceeded',
+      'axios-402-wrapped': 'Request failed with status code 402',
+      'prisma-validation': 'Invalid value provided. Expected Int, provided String. — Argument `totalCents`',
+      'prisma-unique': 'P2002 · Unique constraint failed on the fields: (`number`)',
+      'prisma-not-found':
+        'P2025 · No record was found for an update. — An operation failed because it depends on one or more records that were required but not found',
+      'zod-one-issue': 'Invalid input: expected string, received undefined (orderId)',
+      'zod-several-issues': 'Invalid option: expected one of "EUR"|"USD" (currency)',
+      'aws-js-s3-access-denied': 'Access Denied',
+      'aws-js-s3-502-html': 'mismatched tags <hr> and </body>. — @aws-sdk XML parse error',
+      'aws-js-dynamodb-condition': 'The conditional request failed',
+    });
+  });
+
+  it.each([
+    'The account was closed',
+    'No answer within 10,000 ms',
+    'The receiver answered 503 Service Unavailable',
+    '503 tasks are waiting',
+    'Order 404 not found',
+    'Validation failed: email is required',
+    'The mailbox is full, so this was dropped: {"to":"ann","message":"Hello Ann, here is your code"}',
+    'Your card was declined. Ask the customer for another one, which must not be a prepaid card.',
+    'E11000 duplicate key error collection: shop.users index: email_1 dup key: { email: "ann@example.com" }',
+    'Die Überweisung konnte nicht ausgeführt werden, weil das Konto des Empfängers aufgelöst wurde',
+  ])('leaves "%s" as it is', (message) => {
+    expect(headlineOf(message)).toBe(message);
+  });
+
+  it.each([
+    [
+      'the line after an excerpt of code',
+      '\nInvalid `prisma.user.create()` invocation in\n/app/src/users.ts:14:36\n\n  11 \n  12 export async function add(email) {\n  13   // no duplicates are expected\n→ 14   await prisma.user.create(\nUnique constraint failed on the fields: (`email`)',
+      'Unique constraint failed on the fields: (`email`)',
+    ],
+    [
+      'the line after a printed object',
+      '\nInvalid `prisma.user.create()` invocation:\n\n{\n  data: {\n    name: "Ann Lee",\n+   email: String\n  }\n}\n\nArgument `email` is missing.',
+      'Argument `email` is missing.',
+    ],
+    [
+      'a dictionary of Python',
+      "Error code: 429 - {'error': {'message': \"You've exceeded your current quota\", 'type': 'insufficient_quota', 'param': None}}",
+      "429 · You've exceeded your current quota",
+    ],
+    [
+      'JSON that is cut off',
+      'HTTP 500: {"id":12345678901234567890,"error":{"message":"Ledger 9007199254740993 is froz',
+      '500 · Ledger 9007199254740993 is froz',
+    ],
+    [
+      'a list of errors below a vague message',
+      '422 Unprocessable Entity: {"message":"Validation Failed","errors":[{"field":"title","message":"A title is required"}]}',
+      '422 · A title is required',
+    ],
+    [
+      'complaints under the names of fields',
+      'Request failed with status 400: {"email":["has already been taken"]}',
+      '400 · has already been taken (email)',
+    ],
+    [
+      'escaped JSON',
+      '502 Bad Gateway: "{\\"error\\":{\\"message\\":\\"The upstream is draining\\"}}"',
+      '502 · The upstream is draining',
+    ],
+    [
+      'JSON within JSON',
+      'status 400: {"error":"{\\"detail\\":\\"The mandate is unknown\\"}"}',
+      '400 · The mandate is unknown',
+    ],
+    [
+      'a SOAP fault',
+      'HTTP 500: <?xml version="1.0"?><soap:Envelope><soap:Body><soap:Fault><faultcode>soap:Server</faultcode><faultstring>Tariff 17 has expired</faultstring></soap:Fault></soap:Body></soap:Envelope>',
+      '500 · Tariff 17 has expired',
+    ],
+    [
+      'an XML document',
+      '<?xml version="1.0"?>\n<Error><Code>SlowDown</Code><Message>Please reduce your request rate.</Message><RequestId>4442587F</RequestId></Error>',
+      'Please reduce your request rate.',
+    ],
+    [
+      'a page with a vague title',
+      '<!DOCTYPE html><html><head><title>Error</title></head><body><pre>Cannot POST /v2/labels</pre></body></html>',
+      'Cannot POST /v2/labels',
+    ],
+    [
+      'a page whose title is the status',
+      '<html><head><title>503 Service Unavailable</title></head><body><h1>Service Unavailable</h1><p>We are back at 6 &amp; sorry</p></body></html>',
+      '503 · Service Unavailable — We are back at 6 & sorry',
+    ],
+    [
+      'a nested cause',
+      "HTTPSConnectionPool(host='bank.example', port=443): Max retries exceeded with url: /v1/pay (Caused by NewConnectionError('<urllib3.connection.HTTPSConnection object at 0x7f3a2c1d>: Failed to establish a new connection: [Errno 111] Connection refused'))",
+      'Connection refused — Failed to establish a new connection',
+    ],
+    [
+      'the arguments of an exception',
+      "('Connection aborted.', RemoteDisconnected('Remote end closed connection without response'))",
+      'Remote end closed connection without response',
+    ],
+    [
+      'a tuple',
+      "(pymysql.err.OperationalError) (1213, 'Deadlock found when trying to get lock; try restarting transaction')\n[SQL: UPDATE a SET b = 1]",
+      'Deadlock found when trying to get lock; try restarting transaction',
+    ],
+    [
+      'the output of a command',
+      'Command failed: pg_dump --format=custom billing\npg_dump: error: permission denied for table invoices\n',
+      'permission denied for table invoices — pg_dump',
+    ],
+    [
+      'a traceback',
+      'Traceback (most recent call last):\n  File "/app/pay.py", line 3, in pay\n    raise Declined("not today")\npay.Declined: The card was reported stolen',
+      'The card was reported stolen',
+    ],
+    [
+      'an object that prints its members',
+      "Validation failed for classes [com.acme.Order] during persist time for groups [jakarta.validation.groups.Default, ]\nList of constraint violations:[\n\tConstraintViolationImpl{interpolatedMessage='must not be blank', propertyPath=name, rootBeanClass=class com.acme.Order}\n]",
+      'must not be blank',
+    ],
+  ])('finds the reason in %s', (_, message, expected) => {
+    expect(headlineOf(message)).toBe(expected);
+  });
+
+  it.each([
+    [
+      'what was tried, and takes no number for a status',
+      'Could not import the file of order 503, because port 443 of the warehouse is closed for 500 ms',
+      'because port 443 of the warehouse is closed for 500 ms — Could not import the file of order 503',
+    ],
+    [
+      'a request',
+      'I/O error on POST request for "https://bank.example/clearing/v2/transfers": Connection reset',
+      'Connection reset — I/O error on POST request for "bank.example"',
+    ],
+    [
+      'a statement',
+      "could not execute statement [Duplicate entry 'INV-1' for key 'invoice.number'] [insert into invoice (number) values (?)]",
+      "Duplicate entry 'INV-1' for key 'invoice.number' — could not execute statement",
+    ],
+    [
+      'a long subject, and the parameters of a statement',
+      '(psycopg2.errors.NotNullViolation) null value in column "email" of relation "customers" violates not-null constraint\nDETAIL:  Failing row contains (1, null).\n\n[SQL: INSERT INTO customers VALUES (%(a)s)]\n[parameters: {\'message\': \'Dear Ann, hello\'}]',
+      'violates not-null constraint — null value in column "email" of relation "customers"',
+    ],
+    [
+      'the wrappers of Go',
+      'charge order 4711: call the payment service: Post "http://pay.internal:8080/v1/charges": dial tcp 10.0.3.7:8080: connect: connection refused',
+      'connection refused — charge order 4711: call the payment service: Post "pay.internal:8080": dial tcp 10.0.3.7:8080: connect',
+    ],
+    [
+      'a request id',
+      'User: arn:aws:sts::123456789012:assumed-role/billing-worker/i-0abc is not authorized to perform: sqs:SendMessage (Service: Sqs, Status Code: 403, Request ID: 7a62c49f)',
+      '403 · is not authorized to perform: sqs:SendMessage — arn:aws:sts::123456789012:assumed-role/billing-worker/i-0abc — User',
+    ],
+    [
+      'the announcement of a status',
+      'Response status code does not indicate success: 503 (Service Unavailable).',
+      '503 · Service Unavailable',
+    ],
+    [
+      'the text of a status',
+      '400 Bad Request: "The IBAN has a wrong checksum"',
+      '400 · The IBAN has a wrong checksum',
+    ],
+  ])('moves or drops %s', (_, message, expected) => {
+    expect(headlineOf(message)).toBe(expected);
+  });
+
+  it.each([
+    ['the type', { type: 'HTTP_503', message: 'Back at six' }],
+    [
+      'a printed property',
+      {
+        type: 'Error',
+        message: 'Back at six',
+        stack: 'Error: Back at six\n    at pay (a.js:1:2)\n  status: 503',
+      },
+    ],
+    [
+      'a wrapper',
+      {
+        type: 'A',
+        message: 'HTTP 503',
+        stack: 'A: HTTP 503\n\tat a.B.c(B.java:1)\nCaused by: C: Back at six',
+      },
+    ],
+    [
+      'a cause',
+      {
+        type: 'A',
+        message: 'Back at six',
+        stack: 'A: Back at six\n\tat a.B.c(B.java:1)\nCaused by: C: HTTP 503',
+      },
+    ],
+  ])('takes the status from %s', (_, error) => {
+    expect(errorHeadline(error)).toBe('503 · Back at six');
+  });
+
+  it('reads the whole message of a cause', () => {
+    const cause = `HTTP 409: {"ids":[${'1234,'.repeat(1_000)}1],"message":"The batch is sealed"}`;
+    const stack = `A: Could not settle\n\tat a.B.c(B.java:1)\nCaused by: C: ${cause}\n\tat a.B.d(B.java:2)`;
+    expect(headlineOf('Could not settle', stack)).toBe('409 · The batch is sealed');
+  });
+
+  it('drops the colours of a terminal', () => {
+    expect(headlineOf('\u001b[31mThe disk is full\u001b[0m')).toBe('The disk is full');
+  });
+
+  it('gives the beginning and the end of a long message without a shape', () => {
+    expect(headlineOf(`First ${'and so on '.repeat(500)}last`)).toMatch(/^First and so on .* … .* on last$/);
+  });
+
+  it('is empty if there is nothing to say', () => {
+    expect(['', ' \n\0'].map((message) => headlineOf(message))).toEqual(['', '']);
+  });
+
+  it.each([
+    'a',
+    ' ',
+    '{',
+    '{"a":',
+    '[',
+    '<',
+    '<html><p>',
+    '<EOL>',
+    '"',
+    "('",
+    '\\',
+    '503 ',
+    'a: ',
+    'a\n',
+    '\n ',
+    '\0a',
+    '🙂',
+    '\ud83d',
+    'http://',
+    'Caused by ',
+    '{"message":"',
+    'message=',
+    '&#1;',
+  ])('is one short and well-formed line for a message that repeats %j', (unit) => {
+    const startedAtMs = performance.now();
+    for (const start of ['', 'HTTP 500: {"message":"', '<html><title>', 'a b\n']) {
+      const message = start + unit.repeat(100_000);
+      for (const line of [
+        headlineOf(message),
+        headlineOf(message, `A: b\n\tat a.B.c(B.java:1)\nCaused by: C: ${message}`),
+      ]) {
+        expect(line.length).toBeLessThanOrEqual(limits.listedErrorCharacters);
+        expect(line).not.toMatch(/[\p{Cc}\p{Cs}]/u);
+      }
+    }
+    expect(performance.now() - startedAtMs).toBeLessThan(2_000);
+  });
+});
