@@ -5,11 +5,17 @@ import { errorSummary, limits, type RootCause } from '@spool/contracts';
 import { groupBy } from './collections.js';
 import { dayMs } from './time.js';
 
-export interface ListedError {
-  readonly type: string | null;
-  readonly message: string;
+/** What lists show in place of an error's own type and message. */
+export interface ListedCause {
   /** The error's root cause, if known. Lists then show the root cause's type and message instead of the error's own. */
   readonly rootCause?: RootCause | undefined;
+  /** For display only. It may quote the end of a message, so it never goes into an alert. */
+  readonly headline?: string | undefined;
+}
+
+export interface ListedError extends ListedCause {
+  readonly type: string | null;
+  readonly message: string;
 }
 
 export interface AttemptMark {
@@ -42,7 +48,10 @@ export interface Failures {
   readonly streak: Streak | null;
   readonly latest: readonly AttemptMark[];
   readonly errors: readonly ErrorTally[];
-  /** The most recent task that died but was not kept in the DLQ. */
+  /**
+   * The most recent task that died but was not kept in the DLQ. It must have no headline, because a replica of release
+   * 0.9.0 erases only its type and its message.
+   */
   readonly unkeptDeath: (AttemptMark & ListedError) | null;
 }
 
@@ -51,6 +60,8 @@ export interface PushAnswer extends AttemptMark {
   readonly durationMs: number;
   readonly status: number | null;
   readonly error: { readonly type: string; readonly message: string } | null;
+  /** Set if the message of `error` is cut. */
+  readonly headline?: string | undefined;
   /** Set if the endpoint throttles: the replica pauses its deliveries until this time. */
   readonly restUntilMs?: number | undefined;
 }

@@ -1,12 +1,25 @@
-import { parseTrace, type RootCause, rootCauseOf } from '@spool/contracts';
-import { listedMessage } from './attempt-summary.js';
+import { headlineOfTrace, limits, parseTrace, type RootCause, rootCauseOf } from '@spool/contracts';
+import { type ListedCause, listedMessage } from './attempt-summary.js';
 
-/** Returns an error's root cause for display in lists, or undefined if the stack trace adds no information. */
+/**
+ * Returns what lists show of an error. The root cause is left out if the stack trace adds no information, and the
+ * headline if it only repeats the message.
+ */
 export const listedCauseOf = (
   error: Pick<RootCause, 'type' | 'message'> & { readonly stack: string | null },
-): RootCause | undefined => {
-  const [chain] = parseTrace(error.stack ?? '').chains;
+): ListedCause => {
+  const trace = parseTrace(error.stack ?? '');
+  const [chain] = trace.chains;
   const cause = rootCauseOf(error, chain);
-  if (chain.length === 1 && (cause.function ?? cause.place) === undefined) return undefined;
-  return { ...cause, message: listedMessage(cause.message) };
+  const isTelling = chain.length > 1 || (cause.function ?? cause.place) !== undefined;
+  const rootCause = isTelling ? { ...cause, message: listedMessage(cause.message) } : undefined;
+  const headline = headlineOfTrace(error, trace);
+  const { message } = rootCause ?? error;
+  const isRepeated =
+    headline === '' ||
+    (message.length <= limits.listedErrorCharacters && headline === listedMessage(message));
+  return { rootCause, headline: isRepeated ? undefined : headline };
 };
+
+/** What a caller without the permission `read` gets in place of an error's texts. */
+export const hiddenError = { message: '', rootCause: undefined, headline: undefined } as const;

@@ -1,13 +1,14 @@
 import {
+  errorHeadline,
   isLive,
   mergeQueuePatch,
   queueConfiguration,
+  type HeldThread,
   type HoldRequest,
   type HoldResult,
   type ThreadHold,
   type QueueConfiguration,
   type ResolveRequest,
-  type RootCause,
 } from '@spool/contracts';
 import { compareMembers } from '@spool/thread-engine';
 import { lastErrorOf, toQueue, toSummary } from './responses.js';
@@ -140,9 +141,15 @@ const toHold = (store: Store, hold: ThreadHold): ThreadHold =>
     ? hold
     : { ...hold, deadTaskGone: true };
 
-const causeOf = (store: Store, { deadTaskId = '' }: ThreadHold): RootCause | undefined => {
+const causeOf = (
+  store: Store,
+  { deadTaskId = '' }: ThreadHold,
+): Pick<HeldThread, 'rootCause' | 'headline'> => {
   const task = store.find(deadTaskId);
-  return task?.state === 'DEAD' ? lastErrorOf(task) : undefined;
+  if (task?.state !== 'DEAD') return {};
+  const rootCause = lastErrorOf(task);
+  const headline = errorHeadline(rootCause);
+  return ['', rootCause.message].includes(headline) ? { rootCause } : { rootCause, headline };
 };
 
 const toHoldResult = (store: Store, { threadId, queue, hold }: ThreadRecord): HoldResult => ({
@@ -203,7 +210,7 @@ export const threadHandlers = (store: Store): RouteHandlers => {
       const holds = [...store.threads.values()].flatMap(({ threadId, queue, members, hold }) =>
         hold === null || threadId !== (query.threadId ?? threadId)
           ? []
-          : { threadId, queue, size: members.size, ...toHold(store, hold), rootCause: causeOf(store, hold) },
+          : { threadId, queue, size: members.size, ...toHold(store, hold), ...causeOf(store, hold) },
       );
       return { ...pageOf(holds, query, ['threadId']), total: holds.length };
     },

@@ -18,8 +18,7 @@ const mergedAt = 100;
  * Returns an error's root cause with shortened type and function names. Names in a stack trace can have any length, but
  * all errors stored for a queue must fit into 64 KiB.
  */
-const briefCauseOf = (error: ErrorTraits): RootCause | undefined => {
-  const cause = listedCauseOf(error);
+const briefCauseOf = (cause: RootCause | undefined): RootCause | undefined => {
   if (cause === undefined) return undefined;
   const brief = { type: cause.type && listedMessage(cause.type), message: cause.message };
   return cause.function === undefined ? brief : { ...brief, function: listedMessage(cause.function) };
@@ -52,12 +51,13 @@ export class UnwrittenAttempts {
     isUnkeptDeath: boolean,
   ): void {
     const reported = { type: error.type, message: listedMessage(error.message) };
-    const rootCause = briefCauseOf(error);
+    const { rootCause: cause, headline } = listedCauseOf(error);
+    const rootCause = briefCauseOf(cause);
     const isWrapped =
       rootCause !== undefined && (rootCause.type !== reported.type || rootCause.message !== reported.message);
     const { type, message } = isWrapped ? rootCause : error;
     const key = fingerprintOf({ queue: '', type, message, stack: null });
-    const listed = { key, group: error.group ?? fingerprintOf(error), ...reported, rootCause };
+    const listed = { key, group: error.group ?? fingerprintOf(error), ...reported, rootCause, headline };
     this.add(queueId, summaryOfFailure(mark, listed, isUnkeptDeath));
   }
 

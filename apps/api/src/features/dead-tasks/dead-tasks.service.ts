@@ -29,7 +29,7 @@ import { readDeathHolds } from '../../store/threads/death-holds.js';
 import { readVisibleQueues } from '../../store/queues/queues.js';
 import { readHolds } from '../../store/threads/thread-holds.js';
 import { threadKeyOf } from '../../store/threads/threads.js';
-import { readDeathCauses } from '../../store/dead-tasks/death-errors.js';
+import { withDeathCauses } from '../../store/dead-tasks/death-errors.js';
 
 /** Lists, restarts and deletes dead tasks. */
 @Injectable()
@@ -61,12 +61,7 @@ export class DeadTasksService {
         (task) => toDeadTaskResponse(task, holds.get(task.id)),
         ({ endedAtMs, id }) => [endedAtMs ?? 0, id],
       );
-      const errors = await readDeathCauses(
-        sql,
-        listed.items.map(({ id }) => id),
-      );
-      const items = listed.items.map((task) => ({ ...task, rootCause: errors.get(task.id)?.rootCause }));
-      const found = { ...listed, items };
+      const found = { ...listed, items: await withDeathCauses(sql, listed.items) };
       if (searchedUpTo === null) return found;
       const { diedAtMs, id } = searchedUpTo;
       return {

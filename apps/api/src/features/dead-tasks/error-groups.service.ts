@@ -13,6 +13,7 @@ import { Database } from '../../database/database.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type AuditContext, type Caller, coversQueue, mayRead } from '../../shared/caller.js';
+import { hiddenError } from '../../shared/listed-cause.js';
 import { Cursors, hexValue, numberValue, timeValue } from '../../shared/cursor.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { hourMs, isoTime, isoTimeOrNull } from '../../shared/time.js';
@@ -100,7 +101,7 @@ export class ErrorGroupsService {
       });
       const [response] = await toGroupResponses(sql, [after]);
       if (response === undefined) throw groupNotFound(group);
-      return mayRead(audit.caller) ? response : { ...response, message: '', rootCause: undefined };
+      return mayRead(audit.caller) ? response : { ...response, ...hiddenError };
     });
   }
 }

@@ -1,11 +1,17 @@
 /** Finds problems related to dead tasks. */
 import type { HealthProblem } from '@spool/contracts';
-import { dyingMs, type ListedError, namedError, streakOf } from '../../shared/attempt-summary.js';
+import {
+  type AttemptMark,
+  dyingMs,
+  type ListedError,
+  namedError,
+  streakOf,
+} from '../../shared/attempt-summary.js';
 import { hourMs, isoTime, minuteMs } from '../../shared/time.js';
 import type { ErrorFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { type Check, hasRecovered, ofQueue, sumOf } from './check-parts.js';
 import { leastFailures, leastOutageMs } from './failing-attempts.js';
-import { counted, errorText, formatCount, inWords, lastErrorText } from './problem-words.js';
+import { counted, errorText, formatCount, headlineMembers, inWords, lastErrorText } from './problem-words.js';
 
 /** An error that has not occurred for this long has stopped, even if no task has completed since. */
 const stoppedErrorMs = 10 * minuteMs;
@@ -60,17 +66,26 @@ const asOutage = (
   };
 };
 
+/** The stored death has no headline, but the tally of its error has one while the death is its latest failure. */
+const unkeptDeathOf = ({ attempts: { failures } }: QueueFacts): (AttemptMark & ListedError) | null => {
+  const death = failures?.unkeptDeath ?? null;
+  if (death === null) return null;
+  const tally = failures?.errors.find(({ taskId, atMs }) => taskId === death.taskId && atMs === death.atMs);
+  return { ...death, headline: tally?.headline };
+};
+
 export const findDeadTasks: Check = ({ queues, nowMs }) =>
   queues.flatMap((queue) => {
     const { deadToLookAt, oldestDeadAtMs } = queue;
     if (deadToLookAt === 0) return [];
     // With a short retention, a dead task may be deleted after it was counted but before its error is read.
-    const error = queue.newestDeadError ?? queue.attempts.failures?.unkeptDeath;
+    const error = queue.newestDeadError ?? unkeptDeathOf(queue);
     return ofQueue(queue, {
       kind: 'dead-tasks',
       severity: 'warning',
       since: isoTime(oldestDeadAtMs ?? nowMs),
       message: `${queue.name} has ${counted(deadToLookAt, 'dead task')} whose error nobody has resolved.${lastErrorText(error)}`,
+      ...headlineMembers(error),
       numbers: { deadTasks: deadToLookAt },
       ...asOutage(queue, error, nowMs),
     });
@@ -82,7 +97,7 @@ export const findDeadTasks: Check = ({ queues, nowMs }) =>
  */
 export const findUnkeptDeaths: Check = ({ queues, nowMs }) =>
   queues.flatMap((queue) => {
-    const death = queue.attempts.failures?.unkeptDeath ?? null;
+    const death = unkeptDeathOf(queue);
     if (death === null || nowMs - death.atMs >= dyingMs || queue.deadToLookAt > 0) return [];
     const recentDeaths = Math.max(1, queue.flow.died);
     return ofQueue(queue, {
@@ -92,23 +107,27 @@ export const findUnkeptDeaths: Check = ({ queues, nowMs }) =>
       message:
         `${counted(recentDeaths, 'task')} of ${queue.name} died in the last ten minutes. The queue forwards its ` +
         `dead tasks or does not keep them.${lastErrorText(death)}`,
+      ...headlineMembers(death),
       numbers: { deadTasks: 0, recentDeaths },
       ...asOutage(queue, death, nowMs),
     });
   });
 
+const errorOf = ({ group: { errorType: type, message }, cause }: ErrorFacts): ListedError => ({
+  ...namedError({ type, message, ...cause }),
+  headline: cause?.headline,
+});
+
 const ofGroup = (
-  { group: { group, queue, sampleTaskId } }: ErrorFacts,
+  facts: ErrorFacts,
   given: Omit<HealthProblem, 'queue' | 'subject' | 'taskId'>,
 ): HealthProblem => ({
   ...given,
-  queue,
-  subject: { type: 'dead-task-group', id: group, scope: null },
-  taskId: sampleTaskId,
+  ...headlineMembers(errorOf(facts)),
+  queue: facts.group.queue,
+  subject: { type: 'dead-task-group', id: facts.group.group, scope: null },
+  taskId: facts.group.sampleTaskId,
 });
-
-const errorOf = ({ group: { errorType: type, message }, rootCause }: ErrorFacts): ListedError =>
-  namedError({ type, message, rootCause });
 
 const nameOf = (facts: ErrorFacts): string => errorOf(facts).type ?? errorText(errorOf(facts));
 

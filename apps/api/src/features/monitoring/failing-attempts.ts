@@ -6,7 +6,7 @@ import type { FailingTask, FailingWork } from '../../store/monitoring/failing-ta
 import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { noFlow } from '../../store/monitoring/queue-flows.js';
 import { type Check, hasRecovered, lastFailureMsOf, ofQueue, sumOf } from './check-parts.js';
-import { counted, formatCount, inWords, lastErrorText } from './problem-words.js';
+import { counted, formatCount, headlineMembers, inWords, lastErrorText } from './problem-words.js';
 
 export const leastFailures = 5;
 /** Failures are a problem only after this time, because retries get over a shorter outage by themselves. */
@@ -142,6 +142,7 @@ export const findFailingAttempts: Check = ({ queues, failing, nowMs }) =>
       severity,
       since: isoTime(sinceMs),
       message: `${text}${lastErrorText(work.errors.get(task.id))}`,
+      ...headlineMembers(work.errors.get(task.id)),
       numbers: { failedAttempts: count, failingForMs: Math.max(0, nowMs - sinceMs) },
     });
     return { ...problem, taskId: task.id };

@@ -10,8 +10,13 @@ const nameGroups = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts['
   const problems = [...findRisingErrors(facts), ...findRegressedErrors(facts)].slice(0, limits.problems);
   const ids = new Set(problems.map(({ subject }) => subject.id));
   const groups = facts.errors.map(({ group }) => group).filter(({ group }) => ids.has(group));
-  const causes = new Map((await groupsWithRootCauses(sql, groups)).map((one) => [one.group, one.rootCause]));
-  return facts.errors.map((error) => ({ ...error, rootCause: causes.get(error.group.group) }));
+  const causes = new Map(
+    (await groupsWithRootCauses(sql, groups)).map(({ group, rootCause, headline }) => [
+      group,
+      { rootCause, headline },
+    ]),
+  );
+  return facts.errors.map((error) => ({ ...error, cause: causes.get(error.group.group) }));
 };
 
 const nameFailures = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts['failing']> => {
@@ -28,7 +33,7 @@ const nameFailures = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts
     sql,
     ids.map((id) => ({ id, error: known.get(id) })),
   );
-  const errors = new Map([...known].map(([id, error]) => [id, { ...error, rootCause: causes.get(id) }]));
+  const errors = new Map([...known].map(([id, error]) => [id, { ...error, ...causes.get(id) }]));
   return new Map([...facts.failing].map(([queueId, work]) => [queueId, { ...work, errors }]));
 };
 

@@ -1,4 +1,4 @@
-import { lastErrorWords } from '@spool/contracts';
+import { errorHeadline, type HealthProblem, lastErrorWords } from '@spool/contracts';
 import { listedMessage, type ListedError, namedError } from '../../shared/attempt-summary.js';
 import { dayMs, hourMs, minuteMs, secondMs } from '../../shared/time.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
@@ -36,3 +36,23 @@ export const errorText = (error: ListedError): string => {
  */
 export const lastErrorText = (error: ListedError | null | undefined): string =>
   error === null || error === undefined ? '' : `${lastErrorWords}${errorText(error)}`;
+
+/** The members by which a problem names the error that its message quotes. */
+export const headlineMembers = (
+  error: ListedError | null | undefined,
+): Pick<HealthProblem, 'headline' | 'errorType'> => {
+  if (error === null || error === undefined) return {};
+  const named = namedError(error);
+  const headline = error.headline ?? errorHeadline(named);
+  return {
+    ...(headline === '' ? {} : { headline }),
+    ...(named.type === null ? {} : { errorType: named.type }),
+  };
+};
+
+/** A headline may quote the end of a message, which can hold personal data, and a sent alert cannot be erased. */
+export const withoutHeadline = ({
+  headline: _headline,
+  errorType: _errorType,
+  ...problem
+}: HealthProblem): HealthProblem => problem;

@@ -30,6 +30,7 @@ import { LockedLimits } from './locked-limits.js';
 import { mostTelling, withCauses } from './problem-causes.js';
 import { findFailingChannels, findProblems } from './problem-checks.js';
 import { withRootCauses } from './problem-root-causes.js';
+import { withoutHeadline } from './problem-words.js';
 
 /** How long a queue's p95 run time is cached. It changes slowly, and computing it reads a day of statistics. */
 const usualRunsFreshMs = 300_000;
@@ -236,7 +237,8 @@ export class ProblemsService {
     const lastCompletionsMs = new Map(
       facts.queues.map(({ name, attempts }) => [name, attempts.lastCompletedAtMs]),
     );
-    return { nowMs: facts.nowMs, problems: findProblems(facts), lastDeathsMs, lastCompletionsMs };
+    const problems = findProblems(facts).map(withoutHeadline);
+    return { nowMs: facts.nowMs, problems, lastDeathsMs, lastCompletionsMs };
   }
 
   /** Reads the facts again, unless they are fresh. */

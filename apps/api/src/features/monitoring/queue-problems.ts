@@ -4,7 +4,7 @@ import { isoTime, minuteMs } from '../../shared/time.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { backlogsOf } from './backlogs.js';
 import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf } from './check-parts.js';
-import { counted, inWords, lastErrorText, typesText } from './problem-words.js';
+import { counted, headlineMembers, inWords, lastErrorText, typesText } from './problem-words.js';
 
 const isWaited = ({ pausedSinceMs, tasks, oldestReadyAgeMs }: QueueFacts): boolean =>
   pausedSinceMs === null && tasks.ready > 0 && oldestReadyAgeMs > noWorkersAfterMs;
@@ -118,6 +118,7 @@ export const findOpenBreakers: Check = (facts) =>
       message:
         `The breaker of ${queue.name} has been open for ${inWords(openMs)}${reason === null ? '' : ` (${reason})`}: ` +
         `${stoppedText(stopped, queue)}.${lastErrorText(errorOfOutage)}`,
+      ...headlineMembers(errorOfOutage),
       numbers: { openMs, backlog },
     });
   });

@@ -34,10 +34,11 @@ export class RecentAttemptsService {
         .filter(({ atMs }) => nowMs - atMs < recentMs)
         .sort((left, right) => right.atMs - left.atMs)
         .slice(0, limits.recentErrors)
-        .map(({ name, type, message, rootCause, group, count, firstAtMs, atMs, taskId }) => ({
+        .map(({ name, type, message, rootCause, headline, group, count, firstAtMs, atMs, taskId }) => ({
           queue: name,
           error: { type, message },
           rootCause,
+          headline,
           group,
           count,
           firstAt: isoTime(firstAtMs),

@@ -11,6 +11,7 @@ import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { Redaction } from '../../http/redaction.js';
 import { type Caller, mayRead } from '../../shared/caller.js';
+import { hiddenError } from '../../shared/listed-cause.js';
 import { groupBy } from '../../shared/collections.js';
 import { Cursors, hexValue } from '../../shared/cursor.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
@@ -180,7 +181,7 @@ const toTotals = (action: OperationAction, counted: readonly SelectedOfQueue[]) 
 
 const previewGroups = async (sql: Sql, selection: OperationSelection, caller: Caller) => {
   const groups = await selectGroupsTouched(sql, selection);
-  return mayRead(caller) ? groups : groups.map((group) => ({ ...group, message: '', rootCause: undefined }));
+  return mayRead(caller) ? groups : groups.map((group) => ({ ...group, ...hiddenError }));
 };
 
 const previewSample = async (sql: Sql, selection: OperationSelection) => ({

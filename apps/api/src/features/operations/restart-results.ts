@@ -110,7 +110,7 @@ export const withFirstErrors = async (sql: Sql, operations: readonly Operation[]
     const error = errors.get(taskIds.get(operation.id) ?? '');
     if (error === undefined) return operation;
     const { type, message } = error.rootCause ?? error;
-    return { ...operation, firstError: { type, message: listedMessage(message) } };
+    return { ...operation, firstError: { type, message: listedMessage(message), headline: error.headline } };
   });
 };
 
@@ -171,7 +171,7 @@ const findDelays = async (
             maxAttempts: task.maxAttempts,
             errorType: error.type,
             message: listedMessage(error.message),
-            rootCause: causes.get(task.id),
+            ...causes.get(task.id),
             nextAttemptAt: lease === null ? isoTime(task.scheduledAtMs) : null,
           },
     );

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { CompleteItem, ExchangeRequest } from '@spool/contracts';
+import { type CompleteItem, errorHeadline, type ExchangeRequest } from '@spool/contracts';
 import type { Logger } from 'pino';
 import type { ClaimedTask } from '../../core/claim/lease-tasks.js';
 import { toLeasedTaskResponse } from '../../http/task-presenter.js';
@@ -154,6 +154,7 @@ export class QueuePusher implements SlotHost {
     if (outcome.kind === 'refused') this.awaitAllowed(outcome.reason);
     else {
       const error = outcome.kind === 'failed' ? outcome.error : null;
+      const listed = error && { type: error.type, message: listedMessage(error.message) };
       if (this.resting === null && receiver === this.receiver)
         this.restFor(this.throttle.restAfter(task, outcome));
       this.parts.noteResponse(receiver.queue.id, {
@@ -161,7 +162,8 @@ export class QueuePusher implements SlotHost {
         atMs: Date.now(),
         durationMs: Math.round(durationMs),
         status: result.kind === 'answered' ? result.status : null,
-        error: error && { type: error.type, message: listedMessage(error.message) },
+        error: listed,
+        headline: error && listed?.message.endsWith('…') ? errorHeadline(error) : undefined,
         restUntilMs: this.resting === null ? undefined : this.restUntilMs,
       });
     }

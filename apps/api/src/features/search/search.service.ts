@@ -71,7 +71,7 @@ export class SearchService {
       const causes = await readRootCauses(sql, rows);
       const toFound = (row: TaskRecord): FoundTask => ({
         ...toTaskSummaryResponse(row),
-        rootCause: causes.get(row.id),
+        ...causes.get(row.id),
         payloadMatch: matches?.get(row.id),
       });
       return { lookedBackTo, ...page.of(rows, toFound, ({ id }) => [id], searchedTo) };
@@ -96,7 +96,7 @@ export class SearchService {
       const shown = task !== null && names.has(task.queueId) ? toTaskSummaryResponse(task) : null;
       const tagged = await findNewestTagged(sql, text, queueIds);
       const causes = await readRootCauses(sql, shown === null ? tagged : [shown, ...tagged]);
-      const withCause = (one: TaskSummary) => ({ ...one, rootCause: causes.get(one.id) });
+      const withCause = (one: TaskSummary) => ({ ...one, ...causes.get(one.id) });
       return {
         limitKeyQueues: ofKey.length === 0 ? undefined : ofKey.flatMap((id) => names.get(id) ?? []),
         task: shown && withCause(shown),

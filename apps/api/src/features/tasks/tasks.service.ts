@@ -111,7 +111,7 @@ export class TasksService {
       const causes = await readRootCauses(sql, rows);
       const toResponse = (row: TaskRecord) => ({
         ...toTaskSummaryResponse(row),
-        rootCause: causes.get(row.id),
+        ...causes.get(row.id),
       });
       return { lookedBackTo, ...page.of(rows, toResponse, ({ id }) => [id], searchedTo) };
     });
@@ -198,9 +198,9 @@ const causesOfHold = async (sql: Sql, thread: ThreadView | null, caller: Caller)
     await visibleQueueIds(sql, caller, undefined),
     await readGoneDeadTasks(sql, [thread.hold]),
   );
-  const rootCause = (await readCausesOfHolds(sql, [{ deadTaskId }])).get(deadTaskId ?? '');
+  const cause = (await readCausesOfHolds(sql, [{ deadTaskId }])).get(deadTaskId ?? '');
   return [
-    { code: 'thread_held', reason, rootCause, taskId: deadTaskId, deadTaskGone, until: until ?? undefined },
+    { code: 'thread_held', reason, ...cause, taskId: deadTaskId, deadTaskGone, until: until ?? undefined },
   ];
 };
 

@@ -3,12 +3,13 @@
  * that holds the thread), and its first waiting tasks. The number of statements does not depend on the number of
  * threads.
  */
-import type { RootCause, StripTask, ThreadStrip } from '@spool/contracts';
+import type { StripTask, ThreadStrip } from '@spool/contracts';
 import { noWorkersAfterMs, type Stuck, stuckOf } from '@spool/thread-engine';
 import { toTermsResponse } from '../../core/limit-causes.js';
 import type { ThreadFacts } from '../../core/problem-facts-source.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { toHoldResponse, toTaskSummaryResponse } from '../../http/task-presenter.js';
+import type { ListedCause } from '../../shared/attempt-summary.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { indexBy } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
@@ -125,7 +126,7 @@ interface Found {
   readonly ended: ReadonlyMap<string, StripRecord[]>;
   readonly obstacles: ReadonlyMap<string, Obstacle>;
   readonly restrictions: ReadonlyMap<string, KeyRestriction>;
-  readonly causes: ReadonlyMap<string, RootCause | undefined>;
+  readonly causes: ReadonlyMap<string, ListedCause>;
 }
 
 /**
@@ -164,7 +165,7 @@ const toStrip = (parts: Parts, found: Found, { caller, tasks: most }: StripRead)
     ended: ended.slice(-most),
     hasMoreEnded: ended.length > most,
     front: isShown ? toTaskSummaryResponse(front) : front === undefined ? null : { hidden: true },
-    rootCause: found.causes.get(front?.id ?? ''),
+    ...found.causes.get(front?.id ?? ''),
     waiting: waiting.map((task) => shown(task) ?? { hidden: true }),
     moreWaiting: Math.max(0, behind - waiting.length),
     hold: hold === undefined ? null : toHoldResponse(hold, queueIds, goneIds),

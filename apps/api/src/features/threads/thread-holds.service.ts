@@ -119,7 +119,7 @@ export class ThreadHoldsService {
         queue: scopes.get(hold.scopeQueueId)?.name ?? null,
         size: threads.get(hold.key)?.size ?? 0,
         ...toHoldResponse(hold, null, goneIds),
-        rootCause: causes.get(hold.deadTaskId ?? ''),
+        ...causes.get(hold.deadTaskId ?? ''),
       });
       return {
         ...page.of(holds, toResponse, ({ heldAtMs, key, deadTaskId }) =>

@@ -4,7 +4,6 @@ import {
   limits,
   type MemberByThreadQuery,
   type Page,
-  type RootCause,
   type Thread,
   type ThreadHistory,
   type ThreadMember,
@@ -18,6 +17,7 @@ import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { unlessKeyPaused } from '../../core/limit-causes.js';
 import { toHoldResponse, toNextStepResponse, toTaskSummaryResponse } from '../../http/task-presenter.js';
+import type { ListedCause } from '../../shared/attempt-summary.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { Cursors, hexValue, idValue, numberValue, timeValue } from '../../shared/cursor.js';
 import { listedCauseOf } from '../../shared/listed-cause.js';
@@ -199,8 +199,8 @@ const readRelated = async (sql: Sql, threads: readonly ThreadView[]): Promise<Re
   ),
 });
 
-const toMemberResponse = (member: TaskRecord, caller: Caller, rootCause?: RootCause): ThreadMember =>
-  coversQueue(caller, member.queue) ? { ...toTaskSummaryResponse(member), rootCause } : { hidden: true };
+const toMemberResponse = (member: TaskRecord, caller: Caller, cause?: ListedCause): ThreadMember =>
+  coversQueue(caller, member.queue) ? { ...toTaskSummaryResponse(member), ...cause } : { hidden: true };
 
 const toThreadSummaryResponse = (
   thread: ThreadView,
@@ -336,8 +336,6 @@ const toRunResponse = (run: MarkedRun, queues: ReadonlyMap<number, QueueRecord>)
   startedAt: isoTime(run.startedAtMs),
   endedAt: isoTimeOrNull(run.endedAtMs),
   outcome: run.outcome,
-  ...(run.error === null
-    ? {}
-    : { error: run.error, rootCause: listedCauseOf({ ...run.error, stack: run.stack }) }),
+  ...(run.error === null ? {} : { error: run.error, ...listedCauseOf({ ...run.error, stack: run.stack }) }),
   ...(run.overtook === null ? {} : { overtook: run.overtook }),
 });

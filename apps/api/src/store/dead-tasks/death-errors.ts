@@ -1,6 +1,6 @@
-import type { RootCause } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
-import type { ListedError } from '../../shared/attempt-summary.js';
+import type { ListedCause, ListedError } from '../../shared/attempt-summary.js';
+import { batchesWithin, groupBy, idsOf } from '../../shared/collections.js';
 import { type ErrorTraits, fingerprintOf } from '../../shared/error-fingerprint.js';
 import { listedCauseOf } from '../../shared/listed-cause.js';
 import { idList, idTable } from '../sql/key-lists.js';
@@ -36,7 +36,7 @@ export async function* readDeathErrors(
     yield* await sql.rows<DeathError>(selectDeathErrors, [idList(ids.slice(from, from + tasksPerStatement))]);
 }
 
-/** Returns a map from task id to the error that caused the task's death, including its root cause. */
+/** Returns a map from task id to the error that caused the task's death, including its root cause and headline. */
 export const readDeathCauses = async (
   sql: Sql,
   ids: readonly string[],
@@ -44,23 +44,49 @@ export const readDeathCauses = async (
   const errors = new Map<string, ListedError>();
   for await (const error of readDeathErrors(sql, ids))
     if (error.queue !== '')
-      errors.set(error.id, { type: error.type, message: error.message, rootCause: listedCauseOf(error) });
+      errors.set(error.id, { type: error.type, message: error.message, ...listedCauseOf(error) });
   return errors;
 };
 
+const selectDeathStacks = `
+  SELECT j.id, a.error_stack AS stack FROM ${idTable} j
+  STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id
+  STRAIGHT_JOIN failed_attempts a FORCE INDEX (PRIMARY) ON a.task_id = j.id
+    AND a.attempt = d.attempt AND a.error_type <=> d.error_type`;
+
+/** Adds the root cause and the headline to dead tasks. They have their messages, so only the stack traces are read. */
+export const withDeathCauses = async <Task extends { readonly id: string; readonly error: ListedError }>(
+  sql: Sql,
+  tasks: readonly Task[],
+): Promise<(Task & ListedCause)[]> => {
+  const listed: (Task & ListedCause)[] = [];
+  for (const batch of batchesWithin(tasks, tasksPerStatement, () => 1)) {
+    const rows = await sql.rows<Pick<DeathError, 'id' | 'stack'>>(selectDeathStacks, [idList(idsOf(batch))]);
+    const stacks = new Map(rows.map(({ id, stack }) => [id, stack]));
+    for (const task of batch)
+      listed.push({ ...task, ...listedCauseOf({ stack: stacks.get(task.id) ?? null, ...task.error }) });
+  }
+  return listed;
+};
+
 /**
- * Adds a root cause to each error group, taken from the group's sample task. If the sample's fingerprint differs from
- * the group's id, an earlier release created the group. Such a group can mix several causes, so it gets none.
+ * Returns the root cause and the headline of an error group, from its sample task. If the sample's fingerprint differs
+ * from the group's id, an earlier release created the group. Such a group can mix several causes, so it gets no root
+ * cause, and its headline is that of the message alone.
  */
+export const causeOfGroup = (group: string, sample: ErrorTraits): ListedCause =>
+  listedCauseOf(fingerprintOf(sample) === group ? sample : { ...sample, stack: null });
+
+/** Adds {@link causeOfGroup} to each error group. */
 export const groupsWithRootCauses = async <
   Group extends { readonly group: string; readonly sampleTaskId: string },
 >(
   sql: Sql,
   groups: readonly Group[],
-): Promise<(Group & { rootCause: RootCause | undefined })[]> => {
-  const sampleIds = groups.map(({ sampleTaskId }) => sampleTaskId);
-  const causes = new Map<string, RootCause | undefined>();
-  for await (const error of readDeathErrors(sql, sampleIds))
-    causes.set(`${fingerprintOf(error)} ${error.id}`, listedCauseOf(error));
-  return groups.map((group) => ({ ...group, rootCause: causes.get(`${group.group} ${group.sampleTaskId}`) }));
+): Promise<(Group & ListedCause)[]> => {
+  const bySample = groupBy(groups, ({ sampleTaskId }) => sampleTaskId);
+  const causes = new Map<Group, ListedCause>();
+  for await (const error of readDeathErrors(sql, [...bySample.keys()]))
+    for (const one of bySample.get(error.id) ?? []) causes.set(one, causeOfGroup(one.group, error));
+  return groups.map((group) => ({ ...group, ...causes.get(group) }));
 };

@@ -1,7 +1,12 @@
-import { limits, type QueuePush, type RootCause } from '@spool/contracts';
+import { limits, type QueuePush } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { OpenTransaction } from '../../database/server/open-transactions.js';
-import { type AttemptSummary, type ListedError, noAttempts } from '../../shared/attempt-summary.js';
+import {
+  type AttemptSummary,
+  type ListedCause,
+  type ListedError,
+  noAttempts,
+} from '../../shared/attempt-summary.js';
 import { hourMs } from '../../shared/time.js';
 import { type ChannelFailure, readChannelFailures } from '../alerts/alert-channels.js';
 import { type BlockedJoin, readBlockedJoins } from '../joins/blocked-joins.js';
@@ -83,8 +88,8 @@ export interface QueueFacts extends Pick<
 export interface ErrorFacts {
   readonly group: ErrorGroupRecord;
   readonly deathsPerHour: readonly number[];
-  /** The error's root cause. It is loaded only for groups that are reported as a problem. */
-  readonly rootCause?: RootCause | undefined;
+  /** The error's root cause and headline. They are loaded only for groups that are reported as a problem. */
+  readonly cause?: ListedCause | undefined;
 }
 
 /** The data used to detect all problems in the installation. */

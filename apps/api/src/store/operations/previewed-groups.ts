@@ -2,9 +2,7 @@ import { limits, type PreviewedGroup } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { listedMessage } from '../../shared/attempt-summary.js';
 import { idsOf, indexBy } from '../../shared/collections.js';
-import { fingerprintOf } from '../../shared/error-fingerprint.js';
-import { listedCauseOf } from '../../shared/listed-cause.js';
-import { readDeathErrors } from '../dead-tasks/death-errors.js';
+import { causeOfGroup, readDeathErrors } from '../dead-tasks/death-errors.js';
 import { type OperationSelection, subjectsOf } from './operation-subjects.js';
 
 /** The largest error groups among the dead tasks that an operation would change. */
@@ -31,9 +29,7 @@ export const selectGroupsTouched = async (
       count: Number(row.count),
       errorType: error.type,
       message: listedMessage(error.message),
-      // Show the sample task's root cause only if the current rules put its error in this group. A group from an older
-      // Spool version can mix several causes, so showing just one would mislead.
-      rootCause: fingerprintOf(error) === group ? listedCauseOf(error) : undefined,
+      ...causeOfGroup(group, error),
     });
   }
   return groups.sort((left, right) => right.count - left.count || left.group.localeCompare(right.group));
