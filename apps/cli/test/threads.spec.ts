@@ -37,6 +37,21 @@ describe('The command line: threads', () => {
     });
   });
 
+  it('shows the type and then the headline of an error in tables, while JSON keeps the message', async () => {
+    const client = makeClient();
+    await client.queues.put('transfers', { maxAttempts: 1 });
+    const id = await enqueue(client, 'transfers', { threadId: 'account-1', payload: 1 });
+    const { leaseToken } = await takeOne(client, 'transfers');
+    const error = { type: 'Down', message: '503 Service Unavailable: {"message":"Clearing is closed"}' };
+    await client.tasks.fail(id, { leaseToken, error });
+
+    for (const command of ['dead -q transfers', 'threads history account-1', `tasks show ${id}`])
+      expect(await printed(command)).toContain('Down 503 · Clearing is closed');
+    expect(await cli.json('dead', '-q', 'transfers')).toMatchObject({
+      items: [{ error, headline: '503 · Clearing is closed' }],
+    });
+  });
+
   it('says when a hold changes nothing, and which end it replaces', async () => {
     const { deadId } = await makeHeldOrder(makeClient(), 'order-2');
     expect(await run('thread hold order-2 --reason look --until +15m')).toMatchObject({

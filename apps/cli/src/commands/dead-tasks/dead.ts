@@ -143,7 +143,11 @@ const deadColumns: readonly Column<DeadTask>[] = [
   { title: 'TYPE', value: ({ type }) => type },
   { title: 'TRIES', value: ({ attempt }) => attempt, align: 'right' },
   { title: 'GROUP', value: ({ group }) => group },
-  { title: 'ERROR', value: ({ error, rootCause = error }) => formatError(rootCause.type, rootCause.message) },
+  {
+    title: 'ERROR',
+    value: ({ error, rootCause = error, headline }) =>
+      formatError(rootCause.type, headline ?? rootCause.message),
+  },
 ];
 
 /** Only the last column may be long: any other one pads every row to its longest text. */

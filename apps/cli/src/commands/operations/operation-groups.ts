@@ -16,8 +16,11 @@ export const describeCause = ({
   errorType,
   message,
   rootCause,
-}: Pick<OperationGroup, 'errorType' | 'message' | 'rootCause'>): string =>
-  rootCause === undefined ? formatError(errorType, message) : formatError(rootCause.type, rootCause.message);
+  headline,
+}: Pick<OperationGroup, 'errorType' | 'message' | 'rootCause' | 'headline'>): string =>
+  rootCause === undefined
+    ? formatError(errorType, headline ?? message)
+    : formatError(rootCause.type, headline ?? rootCause.message);
 
 export const describeGroup = (one: PreviewedGroup): string =>
   `${one.count} of group ${one.group} in ${one.queue}: ${describeCause(one)}`;

@@ -65,7 +65,8 @@ const operationColumns: readonly Column<Operation>[] = [
   {
     title: 'FIRST ERROR',
     value: ({ firstError }) =>
-      firstError && truncate(formatError(firstError.type, firstError.message), textColumns),
+      firstError &&
+      truncate(formatError(firstError.type, firstError.headline ?? firstError.message), textColumns),
   },
   { title: 'CREATED', value: ({ createdAt }) => formatTime(createdAt) },
   { title: 'BY', value: ({ createdBy }) => createdBy },

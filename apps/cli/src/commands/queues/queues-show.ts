@@ -64,8 +64,15 @@ const describeBackoff = ({
 const describeUnhandled = (types: readonly UnhandledType[]): string =>
   types.map(({ type, ready }) => `${type ?? 'tasks without a type'} (${ready} ready)`).join(', ');
 
-const describeRecentError = ({ error, rootCause, count, lastAt, taskId }: RecentError): string =>
-  `${formatError((rootCause ?? error).type, (rootCause ?? error).message)} (${formatCounted(count, 'attempt')}, last of task ${taskId} at ${formatTime(lastAt)})`;
+const describeRecentError = ({
+  error,
+  rootCause = error,
+  headline,
+  count,
+  lastAt,
+  taskId,
+}: RecentError): string =>
+  `${formatError(rootCause.type, headline ?? rootCause.message)} (${formatCounted(count, 'attempt')}, last of task ${taskId} at ${formatTime(lastAt)})`;
 
 /** An older service does not have every route. */
 const ifServed = async <Item>(

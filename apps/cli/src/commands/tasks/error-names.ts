@@ -1,5 +1,6 @@
 /** An error goes by its root cause, as in the console. The type that a worker reports may be that of a wrapper. */
 import {
+  errorHeadline,
   parseTrace,
   rootCauseOf,
   type HeldThread,
@@ -9,7 +10,7 @@ import {
 } from '@spool/contracts';
 import { formatError } from '../../terminal.js';
 
-export const causeOfAttempt = ({ error }: TaskAttempt): RootCause | undefined =>
+const causeOfAttempt = ({ error }: TaskAttempt): RootCause | undefined =>
   error && rootCauseOf(error, parseTrace(error.stack ?? '').chains[0]);
 
 export const causeOfTask = ({ error, history }: TaskDetail): RootCause | undefined => {
@@ -18,8 +19,11 @@ export const causeOfTask = ({ error, history }: TaskDetail): RootCause | undefin
   return failed !== undefined && failed.error?.type === error?.type ? causeOfAttempt(failed) : error;
 };
 
-export const formatCause = (cause: RootCause | undefined): string | undefined =>
-  cause && formatError(cause.type, cause.message);
+export const formatCause = (cause: RootCause | undefined, headline?: string): string | undefined =>
+  cause && formatError(cause.type, headline ?? cause.message);
+
+export const formatAttemptError = (attempt: TaskAttempt): string | undefined =>
+  attempt.error && formatCause(causeOfAttempt(attempt), errorHeadline(attempt.error) || undefined);
 
 /** Why a thread is held. */
 export const describeHold = ({

@@ -105,13 +105,13 @@ const styles: Readonly<Partial<Record<TailEventKind, Style>>> = {
 const kindWidth = Math.max(...tailEventKinds.map(({ length }) => length));
 
 const lineOf = ({ at, what, task }: TailEvent, { columns, terminal }: Output): string => {
-  const { id, queue, threadId, type, lease, error, rootCause = error } = task;
+  const { id, queue, threadId, type, lease, error, rootCause = error, headline } = task;
   const parts = [
     `task ${id} of ${queue}`,
     threadId === null ? '' : `thread ${threadId}`,
     type ?? '',
     lease === undefined ? '' : `at ${lease.workerId}`,
-    rootCause === undefined ? '' : formatError(rootCause.type, rootCause.message),
+    rootCause === undefined ? '' : formatError(rootCause.type, headline ?? rootCause.message),
   ].filter((part) => part !== '');
   const head = `${at.slice(11, 23)}  ${what.padEnd(kindWidth)}  `;
   const rest = escapeText(parts.join(', '));

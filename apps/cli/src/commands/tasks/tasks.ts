@@ -36,7 +36,7 @@ import {
 } from '../../terminal.js';
 import { describeTerms } from '../queues/limit-texts.js';
 import { warnOfSideEffects } from '../operations/side-effects.js';
-import { causeOfAttempt, causeOfTask, describeHold, formatCause } from './error-names.js';
+import { causeOfTask, describeHold, formatAttemptError } from './error-names.js';
 
 const describeState = (task: Pick<TaskSummary, 'state' | 'phase' | 'reserved' | 'expired'>): string => {
   const { state, phase, reserved, expired } = task;
@@ -55,7 +55,8 @@ export const taskColumns: readonly Column<TaskSummary>[] = [
   { title: 'SCHEDULED', value: ({ scheduledAt }) => formatTime(scheduledAt) },
   {
     title: 'ERROR',
-    value: ({ error, rootCause = error }) => rootCause && (rootCause.type ?? errorSummary(rootCause.message)),
+    value: ({ error, rootCause = error, headline }) =>
+      rootCause && (rootCause.type ?? headline ?? errorSummary(rootCause.message)),
   },
 ];
 
@@ -65,7 +66,7 @@ const attemptColumns: readonly Column<TaskAttempt>[] = [
   { title: 'STARTED', value: ({ startedAt }) => formatTime(startedAt) },
   { title: 'ENDED', value: ({ endedAt }) => formatTime(endedAt) },
   { title: 'OUTCOME', value: ({ outcome }) => outcome ?? 'running' },
-  { title: 'ERROR', value: (attempt) => formatCause(causeOfAttempt(attempt)) },
+  { title: 'ERROR', value: formatAttemptError },
 ];
 
 /** Prints a task with its payload and its attempts. */

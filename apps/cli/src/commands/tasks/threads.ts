@@ -62,7 +62,7 @@ const runColumns: readonly Column<ThreadRun>[] = [
   { title: 'TRY', value: ({ attempt }) => attempt, align: 'right' },
   { title: 'WORKER', value: ({ workerId }) => workerId },
   { title: 'OUTCOME', value: ({ outcome }) => outcome ?? 'running' },
-  { title: 'ERROR', value: ({ error, rootCause }) => formatCause(rootCause ?? error) },
+  { title: 'ERROR', value: ({ error, rootCause, headline }) => formatCause(rootCause ?? error, headline) },
   { title: 'PASSED', value: describeOvertake },
 ];
 
