@@ -151,7 +151,7 @@ describe('the first screen of a laptop', () => {
     await expectOnFirstScreen(
       health.getByRole('heading', { name: '13 problems' }),
       health.getByRole('listitem').filter({ hasText: /invoices.*Every .*SQLSyntaxErrorException/ }),
-      health.getByRole('button', { name: /^Show 4 more emails, / }),
+      health.getByRole('button', { name: /^Show 4 more emails ?, payments/ }),
       thirdThreadOf(page),
     );
     await health.getByRole('button', { name: 'Show 4 more' }).click();

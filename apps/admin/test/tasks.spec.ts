@@ -137,7 +137,9 @@ describe('the filter of tasks', () => {
     await paletteField(page).fill(number);
     await page.keyboard.press('Enter');
     await expectShown(
-      page.getByRole('button', { name: `Thread ${threadId} held · charge-card · No answer · TimeoutError` }),
+      page.getByRole('button', {
+        name: `Thread ${threadId} held · charge-card · No answer within 10 s · TimeoutError`,
+      }),
     );
     await expectShown(page.getByRole('button', { name: `send-mail Task ${number} · ready in unrelated` }));
     await page.keyboard.press('Enter');
