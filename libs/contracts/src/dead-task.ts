@@ -215,18 +215,32 @@ export const deadTaskGroupQuery = z.strictObject({
 });
 export type DeadTaskGroupQuery = z.output<typeof deadTaskGroupQuery>;
 
+const reason = z
+  .string()
+  .min(1)
+  .max(limits.reasonCharacters)
+  .optional()
+  .describe(
+    'Why you make the change. Everybody who can read the queue can read the reason, and it outlives an erasure of the task.',
+  );
+
 /** Restarts dead tasks as new arrivals (R9). A new payload goes with a single id. */
 export const restartRequest = z
   .strictObject({
     ids: z.array(taskId).min(1).max(limits.batchItems),
     scheduledAt: timestampIn.optional(),
     payload: jsonText(limits.payloadBytes, 'payload').optional(),
+    reason,
   })
   .refine(({ ids, payload }) => payload === undefined || ids.length === 1, {
     path: ['payload'],
     message: 'You can send a new payload only when you restart a single task.',
   });
 export type RestartRequest = z.output<typeof restartRequest>;
+
+/** Deletes dead tasks. */
+export const deleteDeadRequest = taskIds.extend({ reason });
+export type DeleteDeadRequest = z.output<typeof deleteDeadRequest>;
 
 /** The new id of a restarted task. */
 export const restartResult = z.object({ id: taskId, status: z.literal('ok'), newId: taskId });
@@ -288,7 +302,7 @@ export const deadTaskRoutes = {
     action: 'dead-task.delete',
     summary: 'Delete dead tasks',
     query: noMembers,
-    body: taskIds,
+    body: deleteDeadRequest,
     responses: { 200: resultsOf(deleteResult) },
   }),
 };

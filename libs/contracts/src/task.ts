@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { auditActor } from './audit.js';
 import { headline } from './error-headline.js';
 import { limits } from './limits.js';
 import { pendingOperations } from './pending-operation.js';
@@ -239,6 +240,17 @@ export const deadTaskGone = z
     'The dead task that put the thread on hold is not in the dead letter queue, so you cannot retry it.',
   );
 
+/** Who changed a payload in a restart, when and why. It has no value of either payload. */
+export const payloadEdit = z.object({
+  at: timestampOut,
+  actor: auditActor.omit({ id: true }),
+  reason: z.string().nullable(),
+  hasHiddenChange: z
+    .boolean()
+    .describe('True if the edit changed, added or removed a value that the redaction hides.'),
+});
+export type PayloadEdit = z.infer<typeof payloadEdit>;
+
 /** A task with its attempts. */
 export const taskDetail = z.object({
   ...task.shape,
@@ -251,6 +263,11 @@ export const taskDetail = z.object({
   pendingIn: pendingOperations.describe(
     'Present if the task is dead and waits for its turn in a bulk restart or deletion. It has the `id`, `action` and `createdBy` of that operation.',
   ),
+  edit: payloadEdit
+    .optional()
+    .describe(
+      'Present if the restart that created this task changed the payload. It has the time `at`, the `actor` and the `reason` of the restart, and `hasHiddenChange`, which is true if a redacted value changed.',
+    ),
   followUpIds: z
     .array(taskId)
     .optional()
