@@ -1,6 +1,6 @@
 import { limits, parseFilter, redactionMark } from '@spool/contracts';
 import { parseRedactionPath, type PathStep } from '../config/redaction-path.js';
-import { parseExact, writeExact } from '../shared/exact-json.js';
+import { isSameJson, parseExact, writeExact } from '../shared/exact-json.js';
 import { payloadTooLarge, validationFailed } from '../shared/spool-error.js';
 
 type Container = Record<string, unknown> | unknown[];
@@ -54,6 +54,12 @@ const asPayload = (text: string): Container => ({ payload: parseExact(text) });
 const pointerText = (pointer: Pointer): string =>
   pointer.map((name) => `/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
 
+/** What an edit did to a payload. It names no value, so the audit log may keep it. */
+export interface PayloadComparison {
+  readonly payloadChanged: boolean;
+  readonly hasHiddenChange: boolean;
+}
+
 /** Hides the values at configured paths of payloads, results and progress from callers other than workers. */
 export class Redaction {
   private readonly paths: readonly (readonly PathStep[])[];
@@ -94,6 +100,28 @@ export class Redaction {
       replace(container, place.at(-1) ?? '', valueAt(original, place));
     });
     return withinLimit(writeExact(valueAt(root, ['payload'])));
+  }
+
+  /** Compares two payloads by the rule that gives a changed payload a new idempotency key (R9). */
+  compare(before: string, after: string): PayloadComparison {
+    const payloadChanged = !isSameJson(before, after);
+    return {
+      payloadChanged,
+      hasHiddenChange: payloadChanged && !isSameJson(this.hiddenPartOf(before), this.hiddenPartOf(after)),
+    };
+  }
+
+  /** Returns the hidden values of a payload by their JSON Pointers, as a JSON text. */
+  private hiddenPartOf(text: string): string {
+    if (this.paths.length === 0) return '{}';
+    const original = asPayload(text);
+    const hidden: Record<string, unknown> = {};
+    visitMarks(asPayload(this.redact(text)), [], (_container, place) => {
+      const value = valueAt(original, place);
+      // A payload can contain the text of the mark itself, which hides nothing.
+      if (value !== redactionMark) hidden[pointerText(place)] = value;
+    });
+    return writeExact(hidden);
   }
 }
 

@@ -1,4 +1,12 @@
-import type { AuditAction, AuditActor, ChangingRoute, Permission, Role, Route } from '@spool/contracts';
+import {
+  type AuditAction,
+  type AuditActor,
+  type ChangingRoute,
+  hiddenValue,
+  type Permission,
+  type Role,
+  type Route,
+} from '@spool/contracts';
 import { queueNotFound, SpoolError } from './spool-error.js';
 
 /** The caller of a request with its permissions: an API key, or a signed-in operator. */
@@ -54,6 +62,17 @@ export const mayRead = (caller: Caller): boolean => caller.permissions.has('read
  */
 export const mayCompareSecrets = (caller: Caller): boolean =>
   caller.permissions.has('admin') && coversEveryQueue(caller);
+
+/**
+ * Whether the caller may see who made a change. Operators always may. An API key may only if it can also read the audit
+ * log, because a username is half of the credentials for a sign-in.
+ */
+const seesNames = (caller: Caller): boolean =>
+  caller.actor.type === 'operator' || (caller.permissions.has('admin') && coversEveryQueue(caller));
+
+/** The name of whoever made a change, or a placeholder if the caller may not see the name. */
+export const shownActorName = ({ type, name }: AuditActor, caller: Caller): string =>
+  type === 'system' || seesNames(caller) ? name : hiddenValue;
 
 /** A call that changes something, as the audit log records it: the action, its caller and its request. */
 export interface AuditContext {

@@ -342,7 +342,7 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
   ],
   delete_dead: [
     async () => {
-      await service.deadTasks.delete(await dieInThread(2), audit);
+      await service.deadTasks.delete({ ids: await dieInThread(2) }, audit);
     },
     'dead_tasks',
     'counters',

@@ -9,7 +9,7 @@ import {
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
-import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
+import { type Caller, coversEveryQueue, coversQueue, shownActorName } from '../../shared/caller.js';
 import { Cursors, idValue, timeValue } from '../../shared/cursor.js';
 import { isoTime } from '../../shared/time.js';
 import {
@@ -146,19 +146,12 @@ const toShownState = (state: AuditRecord['before'], caller: Caller): AuditEntry[
   return typeof queue === 'string' && !coversQueue(caller, queue) ? { queue: hiddenValue } : shown;
 };
 
-/**
- * Whether the caller may see who made a change. Operators always may. An API key may only if it can also read the audit
- * log, because a username is half of the credentials for a sign-in.
- */
-const seesNames = (caller: Caller): boolean =>
-  caller.actor.type === 'operator' || (caller.permissions.has('admin') && coversEveryQueue(caller));
-
 const toActivityResponse = (record: AuditRecord, caller: Caller): AuditEntry => {
-  const { type, name } = record.actor;
+  const { actor } = record;
   return {
     id: record.id,
     at: isoTime(record.atMs),
-    actor: { type, id: null, name: type === 'system' || seesNames(caller) ? name : hiddenValue },
+    actor: { type: actor.type, id: null, name: shownActorName(actor, caller) },
     action: record.action,
     target: record.target,
     queue: record.queue,

@@ -69,6 +69,6 @@ export class DeadTasksController {
 
   @Serves(routes.deleteDeadTasks)
   async delete({ body, audit }: Call<typeof routes.deleteDeadTasks>) {
-    return { results: await this.deadTasks.delete(body.ids, audit) };
+    return { results: await this.deadTasks.delete(body, audit) };
   }
 }

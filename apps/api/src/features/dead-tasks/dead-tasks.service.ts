@@ -2,6 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import {
   type DeadTask,
   type DeadTaskQuery,
+  type DeleteDeadRequest,
   type DeleteResult,
   type ItemRefusal,
   limits,
@@ -16,7 +17,7 @@ import { type TaskTransaction, TaskTransactions } from '../../core/transaction/t
 import { ScanPacer } from '../../core/scan-pacer.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { Redaction } from '../../http/redaction.js';
+import { type PayloadComparison, Redaction } from '../../http/redaction.js';
 import { toDeadTaskResponse } from '../../http/task-presenter.js';
 import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
 import { Cursors, idValue, timeValue } from '../../shared/cursor.js';
@@ -85,8 +86,10 @@ export class DeadTasksService {
   }
 
   /** Permanently deletes the given tasks if they are dead. Returns a result for each id. */
-  delete(ids: readonly string[], audit: AuditContext): Promise<(DeleteResult | ItemRefusal)[]> {
-    return this.transactions.run({ kind: 'delete_dead' }, (transaction) => deleteIn(transaction, ids, audit));
+  delete(request: DeleteDeadRequest, audit: AuditContext): Promise<(DeleteResult | ItemRefusal)[]> {
+    return this.transactions.run({ kind: 'delete_dead' }, (transaction) =>
+      deleteIn(transaction, request, audit),
+    );
   }
 
   private async restartIn(
@@ -101,21 +104,23 @@ export class DeadTasksService {
       .filter((task) => queues.has(task.queueId) && coversQueue(audit.caller, queueNameOf(task)))
       .toSorted(compareFirstRuns);
     if (request.scheduledAt !== undefined) await checkPostponement(sql, visible, audit.caller);
+    const edit = visible.length === 0 ? null : await this.editOf(sql, request);
     const inserted =
       visible.length === 0
         ? null
         : await restartDead(transaction, visible, queues, {
             requestedAtMs: request.scheduledAt ?? null,
-            payload: await this.payloadOf(sql, request),
+            payload: edit?.payload ?? null,
           });
     const newIds = new Map(inserted?.map(({ id, newId }) => [id, newId]));
     recordAuditOfTasks(sql, audit, {
       ids: [...newIds.keys()],
       queues: visible.map(queueNameOf),
+      reason: request.reason ?? null,
       after: {
         newIds: [...newIds.values()].slice(0, limits.auditIds),
         ...(request.scheduledAt === undefined ? {} : { scheduledAt: isoTime(request.scheduledAt) }),
-        ...(request.payload === undefined ? {} : { payloadReplaced: true }),
+        ...(edit === null ? {} : { payloadReplaced: true, ...edit.comparison }),
       },
     });
     const earlier = await readSuccessors(
@@ -135,16 +140,18 @@ export class DeadTasksService {
   }
 
   /**
-   * Returns the request's replacement payload, or null if it has none. Redacted values are filled in from the dead
-   * task's payload.
+   * Returns the request's replacement payload and what it changes, or null if the request has none. Redacted values are
+   * filled in from the dead task's payload.
    */
-  private async payloadOf(sql: Sql, { ids, payload }: RestartRequest): Promise<string | null> {
+  private async editOf(
+    sql: Sql,
+    { ids, payload }: RestartRequest,
+  ): Promise<{ readonly payload: string; readonly comparison: PayloadComparison } | null> {
     if (payload === undefined) return null;
     const [id = ''] = ids;
-    return await this.redaction.restore(
-      payload,
-      async () => (await readDeadPayloads(sql, [id])).get(id) ?? 'null',
-    );
+    const original = (await readDeadPayloads(sql, [id])).get(id) ?? 'null';
+    const restored = await this.redaction.restore(payload, () => Promise.resolve(original));
+    return { payload: restored, comparison: this.redaction.compare(original, restored) };
   }
 }
 
@@ -188,7 +195,7 @@ const readSuccessors = async (
 
 const deleteIn = async (
   transaction: TaskTransaction,
-  ids: readonly string[],
+  { ids, reason }: DeleteDeadRequest,
   audit: AuditContext,
 ): Promise<(DeleteResult | ItemRefusal)[]> => {
   const { sql } = transaction;
@@ -204,6 +211,7 @@ const deleteIn = async (
   recordAuditOfTasks(sql, audit, {
     ids: [...remaining],
     queues: visible.map(({ queueId }) => queues.get(queueId)?.name ?? ''),
+    reason: reason ?? null,
   });
   // If the request repeats an id, the repetition is reported as not found.
   return ids.map((id): DeleteResult | ItemRefusal =>

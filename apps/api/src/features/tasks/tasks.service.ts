@@ -26,6 +26,7 @@ import { ScanPacer } from '../../core/scan-pacer.js';
 import { Database } from '../../database/database.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { Redaction } from '../../http/redaction.js';
 import {
   hiddenPayload,
   toAttemptResponses,
@@ -60,12 +61,14 @@ import { readRequestedTypes, WorkersSeen } from '../../store/leases/workers.js';
 import { readTraceparent } from '../../telemetry/tracing.js';
 import { readFollowUpIds } from '../../store/tasks/follow-up-ids.js';
 import { ChainReader } from './chain-reader.js';
+import { readPayloadEdit } from './payload-edit.js';
 import { causesOfSuspect } from './suspect-causes.js';
 
 /** Reads, explains, reschedules and deletes tasks. */
 @Injectable()
 export class TasksService {
   @Inject(ScanPacer) declare private readonly pacer: ScanPacer;
+  @Inject(Redaction) declare private readonly redaction: Redaction;
 
   constructor(
     private readonly database: Database,
@@ -83,6 +86,7 @@ export class TasksService {
       return {
         ...toTaskResponse(task, texts),
         history,
+        edit: await readPayloadEdit(sql, { task, texts }, this.redaction, caller),
         followUpIds: task.state === 'COMPLETED' ? await readFollowUpIds(sql, id) : undefined,
         pendingIn:
           task.state === 'DEAD'
