@@ -2,7 +2,15 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import type { DeadTaskGroup, LeasedTask, Operation, Page, RestartResult } from '@spool/contracts';
+import {
+  auditEntry,
+  type DeadTaskGroup,
+  type LeasedTask,
+  type Operation,
+  type Page,
+  pageOf,
+  type RestartResult,
+} from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { eventually, setUpFolder, until } from '@spool/test-bed/support/eventually.js';
 import { setUpSpool, startSpool } from '@spool/test-bed/support/spool.js';
@@ -60,6 +68,27 @@ describe('The command line: the DLQ and operations', () => {
       restartedFrom: second,
     });
     expect((await cli.json<Page<unknown>>('dead', '-q', 'by-ids')).items).toEqual([]);
+  });
+
+  it('records the reason of a restart and of a deletion by ids, and shows an edit', async () => {
+    const [first = '', second = '', third = ''] = await makeDead('reasons', 3);
+    const edited = ['dead', 'restart', first, '--payload', '{"new":1}', '--reason', 'Wrong\nIBAN'];
+    const { results } = await cli.json<{ results: RestartResult[] }>(...edited);
+    expect((await cli.run(['tasks', 'show', results[0]?.newId ?? ''])).stdout).toMatch(
+      /^payload edited .* by key .*: Wrong.+IBAN$/m,
+    );
+    await cli.json('dead', 'delete', second, '--yes', '--reason', 'A duplicate');
+    await cli.json('dead', 'delete', third, '--yes', '--reason', '');
+    const { items } = await tasks.read(pageOf(auditEntry), '/v1/activity?queue=reasons&limit=3');
+    expect(items.map(({ reason }) => reason)).toEqual([null, 'A duplicate', 'Wrong\nIBAN']);
+  });
+
+  it('records the reason for dropping the dead task of a held thread', async () => {
+    const { queue, threadId } = await tasks.makePair({ maxAttempts: 1, onDeath: 'hold' });
+    await tasks.fail([await tasks.takeOne(queue)]);
+    await cli.json('threads', 'resolve', threadId, 'drop', '--reason', 'Paid by hand');
+    const { items } = await tasks.read(pageOf(auditEntry), `/v1/activity?queue=${queue}&limit=1`);
+    expect(items).toMatchObject([{ action: 'thread.resolve', reason: 'Paid by hand' }]);
   });
 
   it('warns when an earlier task of the thread stays dead', async () => {

@@ -61,7 +61,8 @@ export class DeadTasks {
 
   /**
    * Enqueues dead tasks again, each as a new task with a fresh set of attempts. Returns one result per id, with
-   * the `newId` or the reason for a refusal. A dead task is restarted at most once.
+   * the `newId` or the reason for a refusal. A dead task is restarted at most once. The audit log keeps
+   * the request's `reason`, and a task with a changed `payload` shows it in `edit`.
    *
    * @see `docs/reference/guarantees.md#r9-restart`
    */
@@ -69,9 +70,10 @@ export class DeadTasks {
     return this.transport.call(routes.restartDeadTasks, { body: request }, options);
   }
 
-  /** Deletes dead tasks; one result per id. */
-  delete(ids: readonly string[], options?: CallOptions) {
-    return this.transport.call(routes.deleteDeadTasks, { body: { ids: [...ids] } }, options);
+  /** Deletes dead tasks; one result per id. The audit log keeps the `reason`. */
+  delete(ids: readonly string[], options?: CallOptions & { readonly reason?: string | undefined }) {
+    const body = { ids: [...ids], reason: options?.reason };
+    return this.transport.call(routes.deleteDeadTasks, { body }, options);
   }
 }
 

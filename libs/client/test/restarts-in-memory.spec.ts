@@ -28,6 +28,19 @@ const setUp = (orders: Parameters<MemorySpool['client']['queues']['put']>[1] = {
 };
 
 describe('A restart in memory', () => {
+  it('marks the new task only if its payload has changed', async () => {
+    const { memory, enqueue, failNext, waiting } = setUp();
+    await enqueue('pay', { payload: { a: 1, b: 2 } });
+    const editAfter = async (payload: unknown) => {
+      const ids = waiting().map(({ id }) => id);
+      await failNext();
+      await memory.client.deadTasks.restart({ ids, payload, reason: 'A typo' });
+      return waiting()[0]?.edit;
+    };
+    expect(await editAfter({ a: 1, b: 3 })).toMatchObject({ reason: 'A typo', hasHiddenChange: false });
+    expect(await editAfter({ b: 3, a: 1 })).toBeUndefined();
+  });
+
   it('R23: is due at once for a task that expired in its backoff', async () => {
     const { memory, enqueue, failNext, restartAll, waiting } = setUp({
       retryOrder: 'block',

@@ -101,6 +101,7 @@ export const toDetail = (store: Store, task: TaskRecord): TaskDetail => ({
   ...toTask(store, task),
   history: [...task.history, ...(task.lease === null ? [] : [toRunningAttempt(task, task.lease)])],
   holds: holdsOf(task),
+  edit: task.edit,
   followUpIds: task.followUpIds,
 });
 

@@ -2,6 +2,7 @@ import {
   isLive,
   type JoinCounts,
   type NewTask,
+  type PayloadEdit,
   type QueueConfiguration,
   type RunOutcome,
   type ScheduleConfiguration,
@@ -128,6 +129,7 @@ export interface TaskRecord {
   end: { readonly atMs: number; readonly keptUntilMs: number } | null;
   result?: string | undefined;
   followUpIds?: string[] | undefined;
+  edit?: PayloadEdit;
 }
 
 /** A batch with a final task. */

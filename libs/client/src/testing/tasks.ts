@@ -264,7 +264,7 @@ export const restart = (store: Store, id: string, request: Omit<RestartRequest, 
   if (newId !== undefined)
     throw new Refusal('already_restarted', `Task ${id} was restarted as ${newId}.`, { newId });
   const dead = deadTask(store, id);
-  const { scheduledAt: requestedAtMs = null, payload = dead.fields.payload } = request;
+  const { scheduledAt: requestedAtMs = null, payload = dead.fields.payload, reason = null } = request;
   const scheduledAt =
     dead.thread?.hold?.deadTaskId === id
       ? scheduleRetryInFront(requestedAtMs, dead, store.nowMs)
@@ -273,7 +273,7 @@ export const restart = (store: Store, id: string, request: Omit<RestartRequest, 
   dead.firstToken = firstTokenOf(store, id);
   dead.state = 'RESTARTED';
   const keptKey = isSameJson(payload, dead.fields.payload) ? dead.idempotencyKey : null;
-  dead.links.restartedAs = insert(
+  const restarted = insert(
     store,
     dead.queue,
     { ...dead.fields, payload, scheduledAt },
@@ -286,8 +286,11 @@ export const restart = (store: Store, id: string, request: Omit<RestartRequest, 
       joinId: store.openJoinOf(dead)?.id,
       keptKey,
     },
-  ).id;
-  return dead.links.restartedAs;
+  );
+  const actor = { type: 'api-key', name: 'memory' } as const;
+  if (keptKey === null) restarted.edit = { at: isoTime(store.nowMs), actor, reason, hasHiddenChange: false };
+  dead.links.restartedAs = restarted.id;
+  return restarted.id;
 };
 
 /** Restarts dead tasks in the order in which they first ran, regardless of the order of `ids` (R29). */

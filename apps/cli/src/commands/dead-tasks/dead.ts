@@ -250,6 +250,10 @@ const numbersOfEdit = async (
   }
 };
 
+/** An operation accepts an empty reason, which a script may pass, but a call with ids does not. */
+const givenReason = ({ reason }: OperationOptions): string | undefined =>
+  reason === '' ? undefined : reason;
+
 const addRestart = (dead: Command): void => {
   const description = 'Enqueue dead tasks again: up to 1,000 by id, or all that match a filter';
   withVerifyOptions(withOperationOptions(subcommand(dead, 'restart [ids...]', description)))
@@ -301,7 +305,7 @@ const addRestart = (dead: Command): void => {
         warnOfPending(context, preview);
         warnOfEarlierDead(context, preview);
         warnOfSideEffects(context.output, preview);
-        const request = { ids: [...ids], scheduledAt, payload: edited };
+        const request = { ids: [...ids], scheduledAt, payload: edited, reason: givenReason(options) };
         const { results } = await context.client.deadTasks.restart(request);
         await printResults(context, results, 'restarted');
         await noteDeadOfErrors(context, preview);
@@ -334,7 +338,7 @@ const addDelete = (dead: Command): void => {
         options,
         typed,
       );
-      const { results } = await context.client.deadTasks.delete(ids);
+      const { results } = await context.client.deadTasks.delete(ids, { reason: givenReason(options) });
       await printResults(context, results, 'deleted');
     }),
   );

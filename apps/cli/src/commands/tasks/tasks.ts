@@ -8,6 +8,7 @@ import {
   type ChainStep,
   type Explanation,
   type NextStep,
+  type PayloadEdit,
   type TaskAttempt,
   type TaskDetail,
   type TaskPhase,
@@ -69,6 +70,11 @@ const attemptColumns: readonly Column<TaskAttempt>[] = [
   { title: 'ERROR', value: formatAttemptError },
 ];
 
+const describeEdit = ({ at, actor, reason, hasHiddenChange }: PayloadEdit): string => {
+  const hidden = hasHiddenChange ? ', including a hidden value' : '';
+  return `${formatTime(at)} by ${actor.type === 'api-key' ? 'key ' : ''}${actor.name}${hidden}${reason === null ? '' : `: ${reason}`}`;
+};
+
 /** Prints a task with its payload and its attempts. */
 export const showTask = async ({ output }: CommandContext, task: TaskDetail): Promise<void> => {
   if (output.isJson) return await output.document(task);
@@ -105,6 +111,7 @@ export const showTask = async ({ output }: CommandContext, task: TaskDetail): Pr
     ['follows from', task.followsFrom],
     ['follow-ups', task.followUpIds?.join(', ')],
     ['restarted from', task.restartedFrom],
+    ['payload edited', task.edit && describeEdit(task.edit)],
     ['restarted as', task.restartedAs],
     ['forwarded as', task.forwardedAs],
     ['died as', task.deadLetter && `${task.deadLetter.taskId} in ${task.deadLetter.queue}`],

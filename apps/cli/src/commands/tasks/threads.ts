@@ -150,6 +150,10 @@ const describeHeadRun = async ({ client }: CommandContext, next: NextStep): Prom
   return explanation?.state === 'ENQUEUED' ? describeRun(explanation) : describeNextStep(next);
 };
 
+interface ResolveOptions extends ScopeOptions {
+  readonly reason?: string;
+}
+
 const addHoldCommands = (threads: Command): void => {
   listCommand(threads, 'held', 'List held threads')
     .option('-q, --queue <queue>', 'only in this queue')
@@ -189,8 +193,9 @@ const addHoldCommands = (threads: Command): void => {
         'retry runs the dead task first, skip leaves it in the DLQ, drop deletes it',
       ).choices(resolution.options),
     )
+    .option('--reason <text>', 'the reason, which everybody can read')
     .action(
-      withContext(async ({ client, output }, id: string, action: Resolution, options: ScopeOptions) => {
+      withContext(async ({ client, output }, id: string, action: Resolution, options: ResolveOptions) => {
         const forecast = await ifReadable(
           client.threads.forecast({ action, threadId: id, queue: options.queue }),
         );
