@@ -41,25 +41,34 @@ const positionOf = (thread: ThreadFront, nowMs: number): StripPosition | null =>
     : null;
 };
 
-/**
- * Returns the sampled threads in `queueIds` (null means all queues), in display order. Leaves out threads with a hold
- * in one of those queues, because holds are listed separately.
- */
+/** The sampled threads in `queueIds` (null means all queues). */
 export const listSample = (
   threads: readonly ThreadFront[],
   { nowMs, waitingQueueIds }: Pick<ActiveSample, 'nowMs' | 'waitingQueueIds'>,
   queueIds: readonly number[] | null,
-): Listed[] => {
+) => {
   const covered = queueIds && new Set(queueIds);
   const isCovered = (id: number): boolean => covered?.has(id) ?? true;
-  return threads
-    .filter(({ holdQueueId }) => holdQueueId === null || !isCovered(holdQueueId))
-    .filter(({ key, front }) => [front?.queueId ?? 0, ...(waitingQueueIds.get(key) ?? [])].some(isCovered))
-    .flatMap((thread) => {
-      const position = positionOf(thread, nowMs);
-      return position === null ? [] : [{ thread, position }];
-    })
-    .sort((left, right) => comparePositions(left.position, right.position));
+  const selected = threads.filter(({ key, front }) =>
+    [front?.queueId ?? 0, ...(waitingQueueIds.get(key) ?? [])].some(isCovered),
+  );
+  const inOrder = (place: (thread: ThreadFront) => StripPosition | null): Listed[] =>
+    selected
+      .flatMap((thread) => {
+        const position = place(thread);
+        return position === null ? [] : [{ thread, position }];
+      })
+      .sort((left, right) => comparePositions(left.position, right.position));
+  return {
+    /** Each thread in one section. Threads with a hold in those queues are left out, because holds are listed separately. */
+    listed: inOrder((thread) =>
+      thread.holdQueueId !== null && isCovered(thread.holdQueueId) ? null : positionOf(thread, nowMs),
+    ),
+    /** The threads whose task runs, even if they are also stuck or held. */
+    running: inOrder(({ front, key }) =>
+      front === null || front.startedAtMs === null ? null : [parts.running, 0, key],
+    ),
+  };
 };
 
 export const partsShown: Readonly<Record<Exclude<ThreadStripQuery['show'], 'all'>, readonly number[]>> = {

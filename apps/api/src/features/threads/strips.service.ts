@@ -58,12 +58,12 @@ interface Found {
  * the first matching threads from the database, because the sample may have missed them.
  */
 const readCandidates = async (sql: Sql, sample: ActiveSample, { prefix, queueIds }: Selection) => {
-  if (prefix === null) return { listed: listSample(sample.threads, sample, queueIds), isWhole: false };
+  if (prefix === null) return { ...listSample(sample.threads, sample, queueIds), isWhole: false };
   const keys = await sampleThreadsOfPrefix(sql, prefix);
   const read = await readThreadFronts(sql, keys, sample.longTaskIds, sample.nowMs);
   const sampled = sample.threads.filter(({ threadId }) => threadId.startsWith(prefix));
   const threads = [...indexBy([...sampled, ...read], ({ key }) => key).values()];
-  return { listed: listSample(threads, sample, queueIds), isWhole: keys.length < mostSampled.ofPrefix };
+  return { ...listSample(threads, sample, queueIds), isWhole: keys.length < mostSampled.ofPrefix };
 };
 
 /** Reads the held threads for one section of the list, starting after the cursor. */
@@ -86,7 +86,7 @@ const findActive = async (sql: Sql, sample: ActiveSample, selection: Selection) 
     candidates.listed.filter(({ position }) => position[0] === part).length;
   const isCut = (cut: ReadonlySet<number>): boolean =>
     !candidates.isWhole && (queueIds === null ? cut.size > 0 : queueIds.some((id) => cut.has(id)));
-  const rest = candidates.listed.filter(
+  const rest = (show === 'running' ? candidates.running : candidates.listed).filter(
     ({ position }) =>
       shown.includes(position[0]) && (after === null || comparePositions(position, after) > 0),
   );
@@ -108,7 +108,7 @@ const findActive = async (sql: Sql, sample: ActiveSample, selection: Selection) 
       count: holds.threads + countOf(parts.stuck) + countOf(parts.paused),
       isAtLeast: isCut(sample.cut.stuck),
     },
-    running: { count: countOf(parts.running), isAtLeast: isCut(sample.cut.running) },
+    running: { count: candidates.running.length, isAtLeast: isCut(sample.cut.running) },
   };
 };
 

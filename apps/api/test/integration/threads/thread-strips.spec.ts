@@ -172,6 +172,25 @@ describe('A list of strips', () => {
     }
   });
 
+  it('counts and lists a stuck thread that runs among the running threads too', async () => {
+    const queue = await here.makeQueue({ keepaliveTimeoutMs: hourMs });
+    for (const name of ['hung', 'held']) await enqueue(queue, `${queue}-${name}`, ['ship', 'bill']);
+    const hung = await here.takeOne(queue);
+    await byHand(
+      spool,
+      `UPDATE leases SET started_at = started_at - INTERVAL 1 HOUR, heard_at = NOW(3) WHERE task_id = ${hung.id}`,
+    );
+    await here.takeOne(queue);
+    await here.command(`${queue}-held`, 'hold', { reason: 'audit' });
+    const prefix = `${queue}-`;
+
+    const page = await listWhen({ prefix, show: 'running' }, ({ stuck }) => stuck.count === 2);
+
+    expect(page.running.count).toBe(2);
+    expect(page.items.map(({ stuck }) => stuck.reason).toSorted()).toEqual(['held', 'long-run']);
+    expect((await list({ prefix })).items).toHaveLength(2);
+  });
+
   it('has the held, the other stuck, the running and the ready threads, and no idle one', async () => {
     const queue = await here.makeQueue({ retryOrder: 'block' });
     const id = (name) => `${queue}-${name}`;
