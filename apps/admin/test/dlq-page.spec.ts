@@ -168,7 +168,7 @@ describe('the page of dead tasks, task by task', () => {
 
     await expectShown(toast(page, `${id} was not restarted`));
     await movePointerAway(page);
-    await expectShown(page.getByRole('heading', { name: 'Nothing matches' }));
+    await expectShown(page.getByText(/^Queue .* has no dead task\.$/));
     await expectNoBarrier(page);
   });
 
@@ -180,7 +180,7 @@ describe('the page of dead tasks, task by task', () => {
     await page.getByRole('button', { name: 'Delete selected' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Delete 2 tasks' }).click();
 
-    await expectShown(page.getByRole('heading', { name: 'Nothing matches' }));
+    await expectShown(page.getByText('Queue deleted has no dead task.'));
     for (const id of ids) {
       await expect(stage.client.tasks.get(id)).rejects.toMatchObject({ code: 'task_not_found' });
       const { items } = await stage.client.audit.list({ target: `task:${id}` });

@@ -81,6 +81,7 @@ describe('the recovery from a bad deploy', () => {
     await bar.getByRole('button', { name: 'Restart…' }).click();
     await expectRowCount(page, 'Errors of the tasks', 4);
     await expectShown(page.getByText('selected errors: 4'));
+    expect(await page.locator('.preview-sums dd').allInnerTexts()).not.toContain('0');
     await page.getByRole('button', { name: 'Restart 100 tasks' }).click();
 
     const rowOf = (queue: keyof typeof errors) =>
@@ -235,6 +236,45 @@ describe('the recovery from a bad deploy', () => {
     await expectShown(page.getByText('All 50 completed'));
     expect([...completed.values()]).toEqual(threadIds.map(() => [0, 1, 2]));
     expect(await calls.deadTasks({ queue })).toEqual([]);
+  });
+
+  it('offers the similar tasks first, and then still counts those that died twice @nightly', async () => {
+    const queue = await calls.makeQueue();
+    const take = () => calls.takeOne(queue, { waitMs: 20_000 });
+    await makeDead(calls, queue, repeat(5), { error: errors.crm });
+    const { id } = await stage.client.operations.create({ action: 'restart', filter: { queue } });
+    for (let left = 5; left > 0; left -= 1)
+      await calls.fail([await take()], { error: errors.crm, retryable: false });
+    await makeDead(calls, queue, repeat(8), { error: errors.crm });
+    const page = await stage.open(`/operations/${id}`);
+
+    await page.getByRole('button', { name: 'Restart 8 similar tasks' }).click();
+    for (let left = 8; left > 0; left -= 1) await calls.complete([await take()]);
+
+    await expectText(page, '8 completed');
+    await expectText(page, '5 similar tasks are still dead.');
+  });
+
+  it('tries the dead canary tasks of several stopped errors again with one button @nightly', async () => {
+    const queues = [await calls.makeQueue(), await calls.makeQueue(), await calls.makeQueue()];
+    const ids = [];
+    for (const queue of queues) ids.push(...(await makeDead(calls, queue, repeat(3), { error: errors.crm })));
+    const { id } = await stage.client.operations.create({
+      action: 'restart',
+      filter: { ids },
+      canaryPerGroup: 1,
+    });
+    const take = (queue) => calls.takeOne(queue, { waitMs: 20_000 });
+    for (const queue of queues)
+      await calls.fail([await take(queue)], { error: errors.crm, retryable: false });
+    const page = await stage.open(`/operations/${id}`);
+
+    await page.getByRole('button', { name: 'Try all 3 dead canary tasks again' }).click();
+    for (const queue of queues)
+      for (let left = 3; left > 0; left -= 1) await calls.complete([await take(queue)]);
+
+    await expectText(page, '9 completed');
+    await expectGone(page.getByRole('button', { name: /^Try all/ }));
   });
 
   it('counts the threads that the same error has held since the preview, and restarts them in one step', async () => {

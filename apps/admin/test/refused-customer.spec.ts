@@ -5,7 +5,7 @@ import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { hourMs, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
 import { rowsOf, setUpConsole } from './support/console.js';
-import { expectCount, expectGone, expectShown, expectText } from './support/page-checks.js';
+import { expectGone, expectShown, expectText } from './support/page-checks.js';
 
 const stage = setUpConsole();
 const calls = new TaskCalls(stage.spool.call);
@@ -70,7 +70,10 @@ it('A finished restart offers its own dead tasks and the similar ones with one b
   await stage.open(`/operations/${id}`);
   await expectText(page, '3 tasks are still dead.');
   await expectText(page, '2 similar tasks are still dead, and hold 2 threads.');
-  await expectCount(page.getByRole('button', { name: /^Restart \d/ }), 0);
+  expect(await page.getByRole('button', { name: /^Restart / }).allTextContents()).toEqual([
+    'Restart 2 similar tasks',
+    'Restart all 5 tasks',
+  ]);
   await page.getByRole('button', { name: 'Restart all 5 tasks' }).click();
   for (let left = 5; left > 0; left -= 1) await calls.complete([await take()]);
   await expectText(page, '5 completed. No task of the same queue and error is dead.');

@@ -11,6 +11,7 @@ import {
   type UseMutationResult,
 } from '@tanstack/react-query';
 import { fetchSettingClock } from '../ui/time/clock.js';
+import { useSendOnce } from './double-clicks.js';
 import type { LiveScope } from './live/live-updates.js';
 
 /**
@@ -78,6 +79,11 @@ interface ActionCallbacks<Data, Variables> extends MutateOptions<Data, Error, Va
   readonly notifyFailure?: (error: Error) => void;
 }
 
+/** The reason of a change, if the operator gave one. */
+export interface Reasoned {
+  readonly reason?: string;
+}
+
 /** A pause with its reason, or the end of a pause. */
 export interface PauseChange {
   readonly isPaused: boolean;
@@ -89,6 +95,7 @@ export interface Action<Data, Variables> extends Omit<
   UseMutationResult<Data, Error, Variables>,
   'mutate' | 'mutateAsync'
 > {
+  /** Does nothing for the second click of a double click. */
   readonly run: (variables: Variables, callbacks?: ActionCallbacks<Data, Variables>) => void;
   /** Runs the action for a caller that handles the result itself, such as an undo. */
   readonly runAsync: (variables: Variables) => Promise<Data>;
@@ -99,13 +106,22 @@ export const useAction = <Data, Variables = void>(
   options: UseMutationOptions<Data, Error, Variables>,
 ): Action<Data, Variables> => {
   const { mutate: _, mutateAsync, ...state } = useMutation(options);
+  const sendOnce = useSendOnce();
   return {
     ...state,
     runAsync: (variables) => mutateAsync(variables),
     run: (variables, { notify, notifyFailure, ...callbacks } = {}) =>
-      void mutateAsync(variables, callbacks).then(
-        (data) => notify?.(data),
-        (error: Error) => notifyFailure?.(error),
+      sendOnce(variables, () =>
+        mutateAsync(variables, callbacks).then(
+          (data) => {
+            notify?.(data);
+            return true;
+          },
+          (error: Error) => {
+            notifyFailure?.(error);
+            return false;
+          },
+        ),
       ),
   };
 };

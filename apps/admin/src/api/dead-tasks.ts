@@ -3,7 +3,7 @@ import type { DeadTaskGroup, DeadTaskGroupQuery, ItemRefusal } from '@spool/cont
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useCheckedChange } from './checked-change.js';
-import { client, idOf, useChange, useRead } from './client.js';
+import { client, idOf, useChange, useRead, type Reasoned } from './client.js';
 import { useLiveList } from './live/live-list.js';
 import { payloadClient } from './payload-client.js';
 
@@ -107,15 +107,15 @@ export const useReopenGroup = (group: string) =>
 
 /** Restarts a dead task with another payload, as its JSON text. */
 export const useRestartWithPayload = (id: string) =>
-  useChange((payloadText: string) =>
-    payloadClient().deadTasks.restart({ ids: [id], payload: new JsonText(payloadText) }),
+  useChange(({ payloadText, ...reason }: Reasoned & { readonly payloadText: string }) =>
+    payloadClient().deadTasks.restart({ ids: [id], payload: new JsonText(payloadText), ...reason }),
   );
 
 /** Deletes each task by a call of its own, which the audit log lists under the task. Returns their number and the refusals. */
-const deleteEach = async (ids: readonly string[]) => {
+const deleteEach = async ({ ids, ...reason }: Reasoned & { readonly ids: readonly string[] }) => {
   const refused: ItemRefusal[] = [];
   for (const id of ids) {
-    const { results } = await client.deadTasks.delete([id]);
+    const { results } = await client.deadTasks.delete([id], reason);
     for (const result of results) if (result.status !== 'ok') refused.push(result);
   }
   return { deletedCount: ids.length - refused.length, refused };

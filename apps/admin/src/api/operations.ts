@@ -12,7 +12,7 @@ import {
 } from '@spool/contracts';
 import { useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { z } from 'zod';
-import { client, idOf, useChange } from './client.js';
+import { client, idOf, useChange, type Reasoned } from './client.js';
 import { findEarlierDead } from './earlier-dead.js';
 import { pageSize, useLiveList } from './live/live-list.js';
 import type { LiveScope } from './live/live-updates.js';
@@ -116,6 +116,17 @@ export const useOperationCommand = (id: string) =>
 export const useResumeGroup = (id: string, group: string) =>
   useChange((request: OperationGroupRequest) => client.operations.resumeGroup(id, group, request));
 
+/** Restarts the dead canary tasks of several errors. An error that is refused does not keep the others from going on. */
+export const useRetryCanaries = (id: string) =>
+  useChange(async (groups: readonly string[]) => {
+    const failures: unknown[] = [];
+    for (const group of groups)
+      await client.operations
+        .resumeGroup(id, group, { restart: 'canary', deadFirst: true })
+        .catch((error: unknown) => failures.push(error));
+    if (failures.length > 0) throw failures[0];
+  });
+
 const pollIntervalMs = 120;
 const timeoutMs = 8_000;
 
@@ -156,8 +167,8 @@ const notRestarted = (
   );
 };
 
-const restart = async (ids: readonly string[]): Promise<RestartResult> => {
-  const created = await client.operations.create({ action: 'restart', filter: { ids: [...ids] } });
+const restart = async (ids: readonly string[], reason: Reasoned): Promise<RestartResult> => {
+  const created = await client.operations.create({ action: 'restart', filter: { ids: [...ids] }, ...reason });
   if (created.total === 0) throw notRestarted(ids, created);
   const operation = await pollWhile(created, ({ state }) => state === 'running');
   if (operation.state === 'failed')
@@ -168,7 +179,7 @@ const restart = async (ids: readonly string[]): Promise<RestartResult> => {
 };
 
 /** The tasks of a restart, and what to do when earlier tasks of their threads are dead: ask, or ignore them. */
-export interface RestartRequest {
+export interface RestartRequest extends Reasoned {
   readonly ids: readonly string[];
   readonly earlier: 'ask' | 'ignore';
 }
@@ -186,8 +197,8 @@ const findWarnings = async (ids: readonly string[]): Promise<OperationPreview | 
 /** Restarts selected dead tasks as new arrivals (R9). When there is something to ask, nothing is restarted. */
 export const useRestartTasks = () =>
   useChange(
-    async ({ ids, earlier }: RestartRequest): Promise<RestartResult | OperationPreview> =>
-      (earlier === 'ask' ? await findWarnings(ids) : null) ?? (await restart(ids)),
+    async ({ ids, earlier, ...reason }: RestartRequest): Promise<RestartResult | OperationPreview> =>
+      (earlier === 'ask' ? await findWarnings(ids) : null) ?? (await restart(ids, reason)),
   );
 
 /**

@@ -10,15 +10,19 @@ import {
   type TaskDetail,
 } from '@spool/contracts';
 import { queryOptions, useQuery, useQueryClient } from '@tanstack/react-query';
-import { client, idOf, useChange, useRead } from './client.js';
+import { client, idOf, useChange, useRead, type Reasoned } from './client.js';
 import { pageSize, useLiveList } from './live/live-list.js';
 import { payloadClient } from './payload-client.js';
 
-/** A task with payload and history. */
-export const useTask = (id: string) =>
-  useRead(['tasks', 'detail', id], (options) => client.tasks.get(id, options), {
-    changes: ['tasks', 'dead-tasks', 'operations'],
+const taskQuery = (id: string) =>
+  queryOptions({
+    queryKey: ['tasks', 'detail', id],
+    queryFn: ({ signal }) => client.tasks.get(id, { signal }),
+    meta: { changes: ['tasks', 'dead-tasks', 'operations'] },
   });
+
+/** A task with payload and history. */
+export const useTask = (id: string) => useQuery(taskQuery(id));
 
 const logEveryMs = 2_000;
 
@@ -59,17 +63,25 @@ export const useChain = (id: string) => useQuery(chainQuery(id));
 
 const chainPatienceMs = 1_000;
 
-/** A task that briefly waits for the first read of its chain, which would otherwise push the page down. */
+/** A task that briefly waits for the first reads of its chain and of its payload before an edit, which would push the page down. */
 export const useTaskWithChain = (id: string) => {
   const queryClient = useQueryClient();
   return useRead(
     ['tasks', 'detail', id],
     async (options) => {
       const task = await client.tasks.get(id, options);
+      const isUnread = ({ queryKey }: { readonly queryKey: readonly unknown[] }): boolean =>
+        queryClient.getQueryState(queryKey) === undefined;
       const chain = chainQuery(id);
-      if (hasChain(task) && queryClient.getQueryState(chain.queryKey) === undefined)
+      const original =
+        task.edit === undefined || task.restartedFrom === undefined ? null : taskQuery(task.restartedFrom);
+      const reads = [
+        ...(hasChain(task) && isUnread(chain) ? [queryClient.prefetchQuery(chain)] : []),
+        ...(original !== null && isUnread(original) ? [queryClient.prefetchQuery(original)] : []),
+      ];
+      if (reads.length > 0)
         await Promise.race([
-          queryClient.prefetchQuery(chain),
+          Promise.all(reads),
           new Promise((resolve) => void window.setTimeout(resolve, chainPatienceMs)),
         ]);
       return task;
@@ -110,8 +122,13 @@ export const useTakeBackPreview = (id: string, request: TakeBackRequest) =>
 export const useTakeBack = (id: string) =>
   useChange((request: TakeBackRequest) => client.tasks.takeBack(id, request));
 
-/** Deletes a task in any state. */
-export const useDeleteTask = (id: string) => useChange(() => client.tasks.delete(id));
+/** Deletes a task in any state. Only the call for dead tasks takes a reason. */
+export const useDeleteTask = (id: string) =>
+  useChange(async ({ reason }: Reasoned) => {
+    if (reason === undefined) return await client.tasks.delete(id);
+    const [result] = (await client.deadTasks.delete([id], { reason })).results;
+    if (result !== undefined && result.status !== 'ok') throw new Error(result.detail);
+  });
 
 /** A search for a text reads many rows, so it is repeated less often. */
 const textRefreshMs = 15_000;

@@ -14,7 +14,7 @@ import {
 } from '@spool/contracts';
 import { useInfiniteQuery, useQuery, useQueryClient, type InfiniteData } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import { client, idOf, useChange, useRead } from './client.js';
+import { client, idOf, useChange, useRead, type Reasoned } from './client.js';
 import { threadScopes } from './earlier-dead.js';
 import { pageSize, useLiveList } from './live/live-list.js';
 import type { LiveScope } from './live/live-updates.js';
@@ -101,10 +101,10 @@ export const useHold = ({ threadId, queue }: ThreadKey) =>
 
 /** Ends a hold: by a release, or by a decision about the dead task. */
 export const useEndHold = ({ threadId, queue }: ThreadKey, deadTaskId: string | undefined) =>
-  useChange((action: Resolution | 'release') =>
+  useChange(({ action, ...reason }: Reasoned & { readonly action: Resolution | 'release' }) =>
     action === 'release'
-      ? client.threads.release(threadId, { queue })
-      : client.threads.resolve(threadId, { queue, action, deadTaskId }),
+      ? client.threads.release(threadId, { queue, ...reason })
+      : client.threads.resolve(threadId, { queue, action, deadTaskId, ...reason }),
   );
 
 /** A dead task that holds its thread. */
@@ -115,12 +115,13 @@ export interface HoldingTask {
 
 /** Deletes a few dead tasks and ends the holds of their threads (R23). */
 export const useDropTasks = () =>
-  useChange(async (tasks: readonly HoldingTask[]) => {
+  useChange(async ({ tasks, ...reason }: Reasoned & { readonly tasks: readonly HoldingTask[] }) => {
     for (const { id, holds } of tasks)
       await client.threads.resolve(holds.threadId, {
         queue: holds.queue ?? undefined,
         action: 'drop',
         deadTaskId: id,
+        ...reason,
       });
   });
 

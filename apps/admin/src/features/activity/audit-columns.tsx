@@ -17,7 +17,7 @@ const Labelled = ({ label, children }: { readonly label: string; readonly childr
 );
 
 /** The operator, API key or system that acted. */
-export const Actor = ({ actor: { type, name } }: { readonly actor: AuditActor }) => (
+export const Actor = ({ actor: { type, name } }: { readonly actor: Pick<AuditActor, 'type' | 'name'> }) => (
   <Labelled label={type === 'api-key' ? 'key ' : ''}>
     <Name text={name} isPlain />
   </Labelled>

@@ -1,9 +1,8 @@
 import { Button } from '@mantine/core';
 import { notifications } from '@mantine/notifications';
 import type { ItemRefusal } from '@spool/contracts';
-import { useQueryClient } from '@tanstack/react-query';
-import { useState, type ReactNode } from 'react';
-import { errorOf, refreshAll, isSignedOut } from '../../api/client.js';
+import type { ReactNode } from 'react';
+import { isSignedOut, useChange } from '../../api/client.js';
 import { formatCounted } from '../../ui/format.js';
 import { visibleNode } from '../../ui/text/text.js';
 import { describeError, sessionEndedText } from '../reads/query-result.js';
@@ -50,21 +49,15 @@ interface UndoableAction {
 }
 
 const UndoButton = ({ undo, toastId }: Pick<UndoableAction, 'undo'> & { readonly toastId: string }) => {
-  const queryClient = useQueryClient();
-  const [isBusy, setBusy] = useState(false);
-  const run = async () => {
-    setBusy(true);
-    try {
-      notifications.update({ id: toastId, message: visibleNode(await undo()), autoClose: undoToastMs });
-    } catch (error) {
-      showFailure('The undo failed', errorOf(error));
-    } finally {
-      setBusy(false);
-      refreshAll(queryClient);
-    }
-  };
+  const { run, isPending } = useChange(undo);
+  const onClick = () =>
+    run(undefined, {
+      notify: (message) =>
+        notifications.update({ id: toastId, message: visibleNode(message), autoClose: undoToastMs }),
+      notifyFailure: (error) => showFailure('The undo failed', error),
+    });
   return (
-    <Button size="compact-xs" variant="default" loading={isBusy} onClick={() => void run()}>
+    <Button size="compact-xs" variant="default" loading={isPending} onClick={onClick}>
       Undo
     </Button>
   );

@@ -47,6 +47,16 @@ export const addressOfText = (text: string | undefined, before: DlqSearch): Part
   return { ...address, q: formatFilter(rest) };
 };
 
+/** What an empty list of dead tasks says. A queue alone is no filter that the operator could have set too narrowly. */
+export const emptyListOf = (search: DlqSearch, hasOtherFilter: boolean) => {
+  const [first, ...others] = searchPartsOf(search);
+  const queue = first?.key === 'queue' && !/[*,]/.test(first.value) ? first.value : undefined;
+  return {
+    isFiltered: hasOtherFilter || others.length > 0 || (first !== undefined && queue === undefined),
+    emptyText: queue === undefined ? 'No task is dead.' : `Queue ${queue} has no dead task.`,
+  };
+};
+
 export const describeMatches = ({ total, isExact }: DeadTaskHistogram): string =>
   total === 0 && !isExact
     ? 'No match among the newest dead tasks'

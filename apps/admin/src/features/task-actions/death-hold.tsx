@@ -1,9 +1,11 @@
 import type { DeathHold, Resolution } from '@spool/contracts';
 import type { ReactNode } from 'react';
+import type { Reasoned } from '../../api/client.js';
 import { useMissingPermission } from '../../api/session.js';
 import { useDropTasks, useEndHold, type HoldingTask, type ThreadKey } from '../../api/threads.js';
 import { ActionButton, ConfirmedAction, type ActionButtonProps } from '../../ui/buttons/buttons.js';
 import { formatCounted } from '../../ui/format.js';
+import { useReason } from '../../ui/forms/reason-field.js';
 import { TaskLink, ThreadLink } from '../addresses/links.js';
 import { showFailure, showSuccess } from '../changes/toasts.js';
 import { type NamedTask, taskNameAndId } from '../tasks/task-name.js';
@@ -60,6 +62,7 @@ export const EndHoldAction = ({
   ...button
 }: EndHoldActionProps) => {
   const end = useEndHold(thread, deadTaskId);
+  const reason = useReason();
   const { label } = endings[action];
   return (
     <ConfirmedAction
@@ -72,26 +75,33 @@ export const EndHoldAction = ({
       disabledReason={useMissingPermission('operate')}
       isBusy={end.isPending}
       onConfirm={(close) =>
-        end.run(action, {
-          onSuccess: () => onEnded?.(),
-          onSettled: close,
-          notify: ({ newId }) =>
-            showSuccess(
-              newId === undefined ? (
-                'The thread goes on'
-              ) : (
-                <span>
-                  The thread goes on with task <TaskLink id={newId} />
-                </span>
+        end.run(
+          { action, ...reason.members },
+          {
+            onSuccess: () => {
+              reason.clear();
+              onEnded?.();
+            },
+            onSettled: close,
+            notify: ({ newId }) =>
+              showSuccess(
+                newId === undefined ? (
+                  'The thread goes on'
+                ) : (
+                  <span>
+                    The thread goes on with task <TaskLink id={newId} />
+                  </span>
+                ),
               ),
-            ),
-          notifyFailure: (error) => showFailure('The hold was not ended', error),
-        })
+            notifyFailure: (error) => showFailure('The hold was not ended', error),
+          },
+        )
       }
     >
       {text ?? endings[action].text}
       {action === 'retry' && deadTaskId !== undefined && <EarlierDeadNotice id={deadTaskId} />}
       <Forecast request={{ action, ...thread }} />
+      {reason.field}
     </ConfirmedAction>
   );
 };
@@ -124,23 +134,28 @@ export const HoldNotice = ({ label, actions, children }: HoldNoticeProps) => (
 interface DeletionWarningProps {
   /** Those of the tasks to delete that hold their threads. */
   readonly tasks: readonly HoldingTask[];
+  /** The reason that the operator has typed for the deletion. */
+  readonly reason: Reasoned;
   readonly onDropped?: () => void;
 }
 
 /** Warns that a deletion leaves threads held, and offers to drop their dead tasks instead. */
-export const DeletionWarning = ({ tasks, onDropped }: DeletionWarningProps) => {
+export const DeletionWarning = ({ tasks, reason, onDropped }: DeletionWarningProps) => {
   const drop = useDropTasks();
   const [first] = tasks;
   if (first === undefined) return null;
   const isOne = tasks.length === 1;
   const name = isOne ? `task ${first.id}` : `${tasks.length} tasks`;
   const run = () =>
-    drop.run(tasks, {
-      onSuccess: () => onDropped?.(),
-      notify: () => showSuccess(`Dropped ${name}: ${isOne ? 'its thread goes' : 'their threads go'} on`),
-      notifyFailure: (error) =>
-        showFailure(isOne ? 'The task was not dropped' : 'Not all tasks were dropped', error),
-    });
+    drop.run(
+      { tasks, ...reason },
+      {
+        onSuccess: () => onDropped?.(),
+        notify: () => showSuccess(`Dropped ${name}: ${isOne ? 'its thread goes' : 'their threads go'} on`),
+        notifyFailure: (error) =>
+          showFailure(isOne ? 'The task was not dropped' : 'Not all tasks were dropped', error),
+      },
+    );
   return (
     <HoldNotice
       label="Held threads"

@@ -6,9 +6,11 @@ import { useRestartWithPayload } from '../../api/dead-tasks.js';
 import { useMissingPermission } from '../../api/session.js';
 import { useTask } from '../../api/tasks.js';
 import { CopyText, DialogAction, DialogForm, type ActionButtonProps } from '../../ui/buttons/buttons.js';
+import { useReason } from '../../ui/forms/reason-field.js';
 import { TaskLink } from '../addresses/links.js';
 import { showFailure, showSuccess } from '../changes/toasts.js';
 import { PartResult } from '../reads/query-result.js';
+import { DifferenceView } from '../tasks/difference-view.js';
 import { findPayloadIssue } from '../tasks/payload-issue.js';
 import { type NamedTask, taskNameAndId } from '../tasks/task-name.js';
 import { EarlierDeadNotice } from './earlier-dead.js';
@@ -55,17 +57,21 @@ const PayloadForm = ({ task, isDeleted, onDone }: PayloadFormProps) => {
   const { id } = task;
   const [text, setText] = useState(() => payloadOf(task));
   const restart = useRestartWithPayload(id);
+  const reason = useReason();
   const issue = findPayloadIssue(text);
   const outcome = restart.data?.results[0];
   const mayBeOwnRestart = restart.isPending || outcome?.status === 'ok';
   const isTooLate = (isDeleted || task.state !== 'DEAD') && !mayBeOwnRestart;
   const submit = () =>
-    restart.run(text, {
-      onSuccess: ({ results: [result] }) => result?.status === 'ok' && onDone(),
-      notify: ({ results: [result] }) =>
-        result?.status === 'ok' && showSuccess(<RestartedTask id={result.id} newId={result.newId} />),
-      notifyFailure: (error) => showFailure(`Task ${id} was not restarted`, error),
-    });
+    restart.run(
+      { payloadText: text, ...reason.members },
+      {
+        onSuccess: ({ results: [result] }) => result?.status === 'ok' && onDone(),
+        notify: ({ results: [result] }) =>
+          result?.status === 'ok' && showSuccess(<RestartedTask id={result.id} newId={result.newId} />),
+        notifyFailure: (error) => showFailure(`Task ${id} was not restarted`, error),
+      },
+    );
   return (
     <DialogForm
       submitLabel="Restart with this payload"
@@ -86,6 +92,10 @@ const PayloadForm = ({ task, isDeleted, onDone }: PayloadFormProps) => {
         value={text}
         onChange={(event) => setText(event.currentTarget.value)}
       />
+      {issue === null && !isDeleted && (
+        <DifferenceView before={payloadOf(task)} after={text} sameText="The payload is unchanged." />
+      )}
+      {reason.field}
       {isTooLate ? (
         <TooLateNotice task={task} text={text} />
       ) : (

@@ -1,9 +1,10 @@
-import { Radio, TextInput } from '@mantine/core';
-import { limits, type TakeBackResult, type TaskSummary } from '@spool/contracts';
+import { Radio } from '@mantine/core';
+import type { TakeBackResult, TaskSummary } from '@spool/contracts';
 import { useState } from 'react';
 import { useMissingPermission } from '../../api/session.js';
 import { useTakeBack, useTakeBackPreview, useTask } from '../../api/tasks.js';
 import { DialogAction, DialogForm, type ActionButtonProps } from '../../ui/buttons/buttons.js';
+import { useReason } from '../../ui/forms/reason-field.js';
 import { UntrustedText } from '../../ui/text/text.js';
 import { RelativeTime, useNow } from '../../ui/time/time.js';
 import { TaskLink } from '../addresses/links.js';
@@ -56,7 +57,7 @@ const Effect = ({ task, result }: { readonly task: HeldTask; readonly result: Ta
 const TakeBackForm = ({ task, onClose }: { readonly task: HeldTask; readonly onClose: () => void }) => {
   const { id, lease } = task;
   const [countsAttempt, setCountsAttempt] = useState(true);
-  const [reason, setReason] = useState('');
+  const reason = useReason();
   const request = { countsAttempt, leaseStartedAt: lease.startedAt };
   const preview = useTakeBackPreview(id, request);
   const takeBack = useTakeBack(id);
@@ -65,7 +66,7 @@ const TakeBackForm = ({ task, onClose }: { readonly task: HeldTask; readonly onC
   const isHeld = liveLease?.startedAt === lease.startedAt;
   const submit = () =>
     takeBack.run(
-      { ...request, ...(reason.trim() === '' ? {} : { reason: reason.trim() }) },
+      { ...request, ...reason.members },
       {
         onSuccess: onClose,
         notify: () => showSuccess(`Took task ${id} back`),
@@ -104,13 +105,7 @@ const TakeBackForm = ({ task, onClose }: { readonly task: HeldTask; readonly onC
         <Radio value="not" label="does not count, and the task keeps its place" my={6} />
         {!countsAttempt && effect}
       </Radio.Group>
-      <TextInput
-        label="Reason"
-        description="For the audit log; optional"
-        maxLength={limits.reasonCharacters}
-        value={reason}
-        onChange={(event) => setReason(event.currentTarget.value)}
-      />
+      {reason.field}
     </DialogForm>
   );
 };

@@ -8,6 +8,7 @@ import { useDeleteTask, useReschedule, useSetPriority } from '../../api/tasks.js
 import { ActionMenu } from '../../ui/buttons/action-menu.js';
 import { ActionButton, ConfirmedAction, DialogAction, DialogForm } from '../../ui/buttons/buttons.js';
 import { fromDateField, toDateField } from '../../ui/format.js';
+import { useReason } from '../../ui/forms/reason-field.js';
 import { TimeField, type TypedTime } from '../../ui/forms/time-field.js';
 import { guardDialogForm } from '../../ui/forms/unsaved-edits.js';
 import { PageActions } from '../../ui/page/page.js';
@@ -150,6 +151,7 @@ interface TaskActionsProps extends TaskProps {
 const DeleteAction = ({ task, onDeleted }: TaskActionsProps) => {
   const { id, state, holds } = task;
   const deletion = useDeleteTask(id);
+  const reason = useReason();
   return (
     <ConfirmedAction
       label="Delete"
@@ -159,7 +161,7 @@ const DeleteAction = ({ task, onDeleted }: TaskActionsProps) => {
       confirmLabel="Delete task"
       isBusy={deletion.isPending}
       onConfirm={(close) =>
-        deletion.run(undefined, {
+        deletion.run(state === 'DEAD' ? reason.members : {}, {
           onSuccess: () => {
             close();
             onDeleted();
@@ -176,8 +178,9 @@ const DeleteAction = ({ task, onDeleted }: TaskActionsProps) => {
       {holds === undefined ? (
         <Forecast request={{ action: 'delete', ids: [id] }} />
       ) : (
-        <DeletionWarning tasks={[{ id, holds }]} onDropped={onDeleted} />
+        <DeletionWarning tasks={[{ id, holds }]} reason={reason.members} onDropped={onDeleted} />
       )}
+      {state === 'DEAD' && reason.field}
     </ConfirmedAction>
   );
 };

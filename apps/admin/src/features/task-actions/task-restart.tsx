@@ -8,7 +8,7 @@ import {
 } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
-import { useAction } from '../../api/client.js';
+import { useAction, type Reasoned } from '../../api/client.js';
 import { withWholeThreads, type EarlierDead } from '../../api/earlier-dead.js';
 import {
   undoOperation,
@@ -19,6 +19,7 @@ import {
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, type ActionButtonProps } from '../../ui/buttons/buttons.js';
 import { formatCounted } from '../../ui/format.js';
+import { useReason } from '../../ui/forms/reason-field.js';
 import { restoreFocusAfterDialog } from '../../ui/page/page.js';
 import { visibleNode } from '../../ui/text/text.js';
 import { TaskLink } from '../addresses/links.js';
@@ -100,12 +101,13 @@ interface RestartQuestionProps {
   readonly subject: string;
   readonly isBusy: boolean;
   readonly ids: readonly string[];
-  readonly onRestart: () => void;
+  readonly onRestart: (reason: Reasoned) => void;
   readonly onClose: () => void;
 }
 
 const RestartQuestion = ({ preview, subject, isBusy, ids, onRestart, onClose }: RestartQuestionProps) => {
   const { earlierDead: earlier } = preview;
+  const reason = useReason();
   return (
     <>
       <SideEffectsWarning sentences={describeSideEffects(preview)} />
@@ -119,11 +121,16 @@ const RestartQuestion = ({ preview, subject, isBusy, ids, onRestart, onClose }: 
           </p>
         </>
       )}
+      {reason.field}
       <Group justify="flex-end" gap="xs" mt="md">
         <Button variant="default" onClick={onClose}>
           Cancel
         </Button>
-        <Button variant={earlier === undefined ? 'filled' : 'default'} loading={isBusy} onClick={onRestart}>
+        <Button
+          variant={earlier === undefined ? 'filled' : 'default'}
+          loading={isBusy}
+          onClick={() => onRestart(reason.members)}
+        >
           {earlier === undefined ? 'Restart anyway' : `Restart only ${subject}`}
         </Button>
         {earlier !== undefined && <PlanWholeThreads ids={ids} earlier={earlier} />}
@@ -147,9 +154,9 @@ export const RestartButton = ({ ids, task, onRestarted, ...button }: RestartButt
   const [preview, setPreview] = useState<OperationPreview | null>(null);
   const subject = ids.length === 1 ? `task ${ids.join()}` : formatCounted(ids.length, 'task');
   const close = () => setPreview(null);
-  const run = (choice: RestartRequest['earlier']) =>
+  const run = (choice: RestartRequest['earlier'], reason: Reasoned = {}) =>
     restart.run(
-      { ids, earlier: choice },
+      { ids, earlier: choice, ...reason },
       {
         onSuccess: (result) => {
           setPreview('operation' in result ? null : result);
@@ -187,7 +194,7 @@ export const RestartButton = ({ ids, task, onRestarted, ...button }: RestartButt
             subject={subject}
             isBusy={restart.isPending}
             ids={ids}
-            onRestart={() => run('ignore')}
+            onRestart={(reason) => run('ignore', reason)}
             onClose={close}
           />
         )}

@@ -34,6 +34,7 @@ import { taskName } from '../tasks/task-name.js';
 import { isWaitingInBackoff, TaskBadge } from '../tasks/task-status.js';
 import { TaskPlace } from '../threads/task-place.js';
 import { AttemptTable } from './attempt-table.js';
+import { EditSection } from './edit-section.js';
 import { ChainSection, ChainSummary } from './task-chain.js';
 import { TaskFacts } from './task-facts.js';
 import { buildWaterfall, type Segment } from './waterfall.js';
@@ -242,6 +243,7 @@ export const TaskView = ({ task, onDeleted, ...choice }: TaskViewProps) => {
     <>
       {isDead && <DeathCause task={task} />}
       {(!isDead || task.expired === true || hasChain(task)) && <ExplanationText task={task} />}
+      <EditSection task={task} />
       <PendingNotice lead="This task waits for its turn in" operations={task.pendingIn} />
       <TaskHold task={task} onDeleted={onDeleted} />
       {isDead && tabs}

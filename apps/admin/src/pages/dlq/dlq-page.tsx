@@ -13,7 +13,7 @@ import { shownHeadline } from '../../features/errors/error-text.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { FilterIssues } from '../../features/reads/query-result.js';
 import { PayloadSearchOffer } from '../../features/search/payload-search.js';
-import { searchIssuesOf, searchPartsOf } from '../../features/search/search-text.js';
+import { emptyListOf, searchIssuesOf, searchPartsOf } from '../../features/search/search-text.js';
 import { TaskPanel } from '../../features/task-details/task-view.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
 import { Page, PageActions } from '../../ui/page/page.js';
@@ -130,8 +130,7 @@ const DeadTaskList = ({ search, onChange }: DlqViewProps) => {
           label="Dead tasks"
           columns={columns}
           list={list}
-          isFiltered={queue !== undefined || group !== undefined || isNarrowed(search)}
-          emptyText="No task is dead."
+          {...emptyListOf(search, group !== undefined)}
           noMatchHint={<PayloadSearchOffer q={taskSearchOf(search)} />}
           selection={selection}
           openKey={open}

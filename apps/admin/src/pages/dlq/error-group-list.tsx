@@ -7,7 +7,7 @@ import { DeathsSparkline, GroupStatusBadge } from '../../features/error-lists/er
 import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { FilterIssues } from '../../features/reads/query-result.js';
-import { searchIssuesOf } from '../../features/search/search-text.js';
+import { emptyListOf, searchIssuesOf } from '../../features/search/search-text.js';
 import { formatCount } from '../../ui/format.js';
 import { actionsColumn, ageColumn, countColumn, type Column } from '../../ui/tables/columns.js';
 import { useSelection } from '../../ui/tables/selection.js';
@@ -112,8 +112,7 @@ export const ErrorGroupList = ({ search, onChange }: DlqViewProps) => {
           list={list}
           selection={selection}
           rowName={nameOf}
-          isFiltered={(queue ?? q ?? status) !== undefined}
-          emptyText="No task is dead."
+          {...emptyListOf(search, status !== undefined)}
           onOpen={(row) => void navigate({ to: '/dlq', search: { group: row.group, queue: row.queue } })}
         />
       )}

@@ -11,6 +11,7 @@ import { DeletionWarning } from '../../features/task-actions/death-hold.js';
 import { RestartButton } from '../../features/task-actions/task-restart.js';
 import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
 import { formatCount, formatCounted } from '../../ui/format.js';
+import { useReason } from '../../ui/forms/reason-field.js';
 import type { Selection } from '../../ui/tables/selection.js';
 import { ExportMenu } from './export-menu.js';
 
@@ -23,6 +24,7 @@ const planOf = (action: 'restart' | 'delete', ids: readonly string[]) =>
 
 const DeleteSelected = ({ selection, list }: Pick<SelectionBarProps, 'selection' | 'list'>) => {
   const deletion = useDeleteDeadTasks();
+  const reason = useReason();
   const navigate = useNavigate();
   const disabledReason = useMissingPermission('operate');
   const { keys } = selection;
@@ -45,26 +47,31 @@ const DeleteSelected = ({ selection, list }: Pick<SelectionBarProps, 'selection'
       confirmLabel={`Delete ${tasks}`}
       isBusy={deletion.isPending}
       onConfirm={(close) =>
-        deletion.run(selection.keys, {
-          onSuccess: () => {
-            close();
-            selection.clear();
+        deletion.run(
+          { ids: keys, ...reason.members },
+          {
+            onSuccess: () => {
+              close();
+              selection.clear();
+            },
+            notify: ({ deletedCount, refused }) => {
+              if (deletedCount > 0) showSuccess(`Deleted ${formatCounted(deletedCount, 'task')}`);
+              showRefusals('not deleted', refused);
+            },
+            notifyFailure: (error) => showFailure('Not all tasks were deleted', error),
           },
-          notify: ({ deletedCount, refused }) => {
-            if (deletedCount > 0) showSuccess(`Deleted ${formatCounted(deletedCount, 'task')}`);
-            showRefusals('not deleted', refused);
-          },
-          notifyFailure: (error) => showFailure('Not all tasks were deleted', error),
-        })
+        )
       }
     >
       The deletion is permanent.
       <DeadDeletionNotice ids={keys} />
       <DeletionWarning
+        reason={reason.members}
         tasks={list.rows.flatMap(({ id, holds }) =>
           holds !== undefined && selection.has(id) ? { id, holds } : [],
         )}
       />
+      {reason.field}
     </ConfirmedAction>
   );
 };

@@ -79,16 +79,17 @@ const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => 
   const { action, eligible, total, notEligible, queues, withoutThread, threadCount, groups = [] } = preview;
   const paused = queues.filter((queue) => queue.paused);
   const returning = describeReturning(preview);
+  const nonZero = (name: string, count: number) => count > 0 && { [name]: formatCount(count) };
   const sums = {
     [`would be ${doneWord(action)}`]: formatCount(eligible),
     ...(groups.length > 1 && {
       errors: `${groups.length}${groups.length === limits.filterValues ? '+' : ''}`,
     }),
     ...(unitOf(action) === 'task' && {
-      'threads affected': formatCount(threadCount),
-      'without a thread': formatCount(withoutThread),
+      ...nonZero('threads affected', threadCount),
+      ...nonZero('without a thread', withoutThread),
     }),
-    ...(isOnDeadTasks(action) && { excluded: formatCount(total - eligible) }),
+    ...(isOnDeadTasks(action) && nonZero('excluded', total - eligible)),
   };
   return (
     <>

@@ -1,7 +1,7 @@
 import { changedCounts, type OperationDetail, type OperationGroup } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { IconCheck, IconDots, IconMinus, IconX } from '@tabler/icons-react';
-import { useResumeGroup } from '../../api/operations.js';
+import { useResumeGroup, useRetryCanaries } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
 import { InQueue } from '../../features/addresses/queue-name.js';
 import { showFailure } from '../../features/changes/toasts.js';
@@ -55,6 +55,9 @@ const Canaries = ({ canaries }: Pick<OperationGroup, 'canaries'>) => (
   </div>
 );
 
+const hasDeadCanary = ({ deadCanaries, state }: OperationGroup): boolean =>
+  deadCanaries.length > 0 && state !== 'canary';
+
 /** A canary task that stays dead needs a restart, also when its error has no task left or has passed since. */
 const ErrorActions = ({ operation, group }: GroupProps) => {
   const { state, pending, behind, triable, deadCanaries, wouldPass } = group;
@@ -64,7 +67,7 @@ const ErrorActions = ({ operation, group }: GroupProps) => {
     state === 'canary' && (operation.pausedKeys ?? []).some(({ queue }) => queue === group.queue);
   const hasRest = (state === 'stopped' || waitsForKey) && pending > 0;
   const isBlocking = hasRest || (behind > 0 && state !== 'canary');
-  const hasDead = deadCanaries.length > 0 && state !== 'canary';
+  const hasDead = hasDeadCanary(group);
   if (isFinished(operation) || !(isBlocking || hasDead)) return null;
   const shared = { disabledReason, isBusy: resume.isPending };
   const notifyFailure = (error: Error) => showFailure('The operation did not go on', error);
@@ -145,6 +148,27 @@ const ErrorRow = ({ operation, group }: GroupProps) => {
   );
 };
 
+/** One fix often serves several errors. Going on without a canary stays a decision for each error. */
+const RetryAllCanaries = ({ operation }: Pick<GroupProps, 'operation'>) => {
+  const { run, isPending } = useRetryCanaries(operation.id);
+  const groups = (operation.groups ?? []).filter(hasDeadCanary);
+  const count = groups.reduce((sum, { deadCanaries }) => sum + deadCanaries.length, 0);
+  return (
+    <ActionButton
+      label={`Try all ${formatCount(count)} dead canary tasks again`}
+      isHidden={groups.length < 2 || isFinished(operation)}
+      disabledReason={useMissingPermission('operate')}
+      isBusy={isPending}
+      onClick={() =>
+        run(
+          groups.map(({ group }) => group),
+          { notifyFailure: (error) => showFailure('Not every error went on', error) },
+        )
+      }
+    />
+  );
+};
+
 /** The count of deaths never falls, so a row stays under the pointer when its error is tried again. */
 const hasDied = ({ verified }: OperationGroup): number => Number(verified.failedAgain > 0);
 
@@ -153,7 +177,7 @@ export const ErrorProgressList = ({ operation }: Pick<GroupProps, 'operation'>) 
   const { groups = [] } = operation;
   if (groups.length === 0) return null;
   return (
-    <Section title="Errors">
+    <Section title="Errors" aside={<RetryAllCanaries operation={operation} />}>
       <div className="error-progress">
         <div className="error-progress-head faint" aria-hidden>
           <span>Error</span>

@@ -24,10 +24,11 @@ interface OperationProps {
 interface RestartRestProps extends OperationProps {
   readonly label: string;
   readonly ids: readonly string[];
+  readonly isSecondChoice?: boolean;
 }
 
 /** Restarts exactly the tasks that the page has counted. Only a warning leads to the preview first. */
-const RestartRest = ({ operation, label, ids }: RestartRestProps) => {
+const RestartRest = ({ operation, label, ids, isSecondChoice = false }: RestartRestProps) => {
   const navigate = useNavigate();
   const { run, isPending } = useRestartRest(operation);
   const restart = () =>
@@ -41,7 +42,7 @@ const RestartRest = ({ operation, label, ids }: RestartRestProps) => {
   return (
     <ActionButton
       label={label}
-      variant="filled"
+      variant={isSecondChoice ? 'default' : 'filled'}
       disabledReason={useMissingPermission('operate')}
       isBusy={isPending}
       onClick={restart}
@@ -61,7 +62,7 @@ const allDeadIdsOf = (operation: OperationDetail): string[] | null => {
 };
 
 interface DeadListProps extends OperationProps {
-  /** If set, one button stands for both lists. */
+  /** If set, the restart's own dead tasks are offered only together with the similar ones. */
   readonly allIds: readonly string[] | null;
 }
 
@@ -108,27 +109,28 @@ const OtherDead = ({ operation, allIds }: DeadListProps) => {
     <section className="other-dead" aria-label="Similar dead tasks">
       <div className="still-dead">
         <strong aria-live="polite">{describeOtherDead(otherDead)}</strong>
+        {/* While this restart is stopped, its error may not be fixed, and a second restart would stop too. */}
+        {ids.length === count && isFinished(operation) ? (
+          <RestartRest
+            operation={operation}
+            label={`Restart ${formatCounted(count, 'similar task')}`}
+            ids={ids}
+          />
+        ) : (
+          <ActionButton
+            label="Preview their restart"
+            onClick={() => void navigate({ to: '/operations/plan', search })}
+          />
+        )}
+        {/* Tasks that have died twice may have bad data. As the canary, they would stop the restart of the others. */}
         {allIds !== null && (
           <RestartRest
             operation={operation}
             label={`Restart all ${formatCounted(allIds.length, 'task')}`}
             ids={allIds}
+            isSecondChoice
           />
         )}
-        {/* While this restart is stopped, its error may not be fixed, and a second restart would stop too. */}
-        {allIds === null &&
-          (ids.length === count && isFinished(operation) ? (
-            <RestartRest
-              operation={operation}
-              label={`Restart ${formatCounted(count, 'similar task')}`}
-              ids={ids}
-            />
-          ) : (
-            <ActionButton
-              label="Preview their restart"
-              onClick={() => void navigate({ to: '/operations/plan', search })}
-            />
-          ))}
       </div>
       <p className="section-text faint">
         {similarities[matchedBy]}{' '}
