@@ -516,6 +516,23 @@ export type OperationOutcome = z.infer<typeof operationOutcome>;
 export const operationTaskQuery = z.strictObject({ outcome: operationOutcome.optional(), ...paging });
 export type OperationTaskQuery = z.output<typeof operationTaskQuery>;
 
+/** What has become of a task of a restart by now. */
+export const currentOutcome = describedEnum(
+  'What has become of the task by now, also through later restarts.',
+  {
+    pending: 'The task is dead, and this operation has yet to restart it.',
+    waiting: 'The task is enqueued or running, or another operation is about to restart it.',
+    completed: 'The task has completed.',
+    dead: 'The task is dead, and this operation will not restart it.',
+    forwarded: 'The task died, and went on to a dead letter queue.',
+    cancelled: 'The task is cancelled.',
+    deleted: 'The task was deleted before it completed.',
+    unrecorded: 'Spool no longer has the task, nor a record of its end. It may have completed.',
+    unchecked: 'The task was restarted too often for Spool to follow it.',
+  },
+);
+export type CurrentOutcome = z.infer<typeof currentOutcome>;
+
 /** A task or thread of an operation. `group` is the error group in which it died, `newGroup` the one of its new failure. */
 export const operationTask = z.object({
   id: taskId
@@ -531,5 +548,25 @@ export const operationTask = z.object({
   code: operationFailureCode.nullable(),
   group: z.string().nullable(),
   newGroup: z.string().nullable(),
+  current: z
+    .object({
+      outcome: currentOutcome,
+      id: taskId.nullable().describe('The id of the latest task. Null if the outcome is `unchecked`.'),
+    })
+    .optional()
+    .describe('For `restart` and `retry`: the present outcome. `outcome` stays the first one.'),
+  type: z
+    .string()
+    .optional()
+    .describe('For `restart` and `retry`: the type of the dead task, while that task is kept.'),
+  error: z
+    .object({
+      type: z.string().nullable().describe('The type of the root cause.'),
+      headline: z
+        .string()
+        .describe('The status and the reason of the error in one line. It is a guess, for display only.'),
+    })
+    .optional()
+    .describe('For `restart` and `retry`: the error that the task had died of, while that task is kept.'),
 });
 export type OperationTask = z.infer<typeof operationTask>;

@@ -77,6 +77,7 @@ import {
 } from './operation-selection.js';
 import { awaitsEnds, snapshotOf, usedUntilUsFrom } from './operation-steps.js';
 import { withCurrentCounts, withFirstErrors, withResult } from './restart-results.js';
+import { type TaskReader, withRestartDetails } from './restarted-tasks.js';
 
 const maxRepeatedFailures = 50;
 
@@ -152,23 +153,25 @@ export class OperationsService {
   listTasks(
     id: string,
     query: OperationTaskQuery,
-    caller: Caller,
+    reader: TaskReader,
     reads: Reads,
   ): Promise<Page<OperationTask>> {
     const page = this.cursors.page('operation-tasks', { id, ...query }, [numberValue]);
     return reads.readSnapshot(async (sql) => {
-      await findOperation(sql, id, caller);
+      const operation = await findOperation(sql, id, reader.caller);
       const rows = await selectOperationTasks(sql, {
         operationId: id,
         outcome: query.outcome ?? null,
         afterPlace: page.after?.[0] ?? 0,
         rows: page.rows,
       });
-      return page.of(
+      const listed = page.of(
         rows,
         (task) => task,
         ({ place }) => [place],
       );
+      if (!awaitsEnds(operation)) return listed;
+      return { ...listed, items: await withRestartDetails(sql, operation, listed.items, reader) };
     });
   }
 

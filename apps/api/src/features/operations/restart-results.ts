@@ -58,7 +58,8 @@ const leftBehind = (operation: Operation): (readonly [OperationOutcome, number])
  * The latest id that the operation knows for a task. A restart creates a task with a new id. An undo deletes that task,
  * so the old id applies again.
  */
-const lastIdOf = ({ id, newId, outcome }: BriefTask): string => (outcome === 'undone' ? id : (newId ?? id));
+export const lastIdOf = ({ id, newId, outcome }: Pick<BriefTask, 'id' | 'newId' | 'outcome'>): string =>
+  outcome === 'undone' ? id : (newId ?? id);
 
 const followTasks = async (sql: Sql, operation: Operation): Promise<FollowedTask[]> => {
   let tasks: BriefTask[] = [];

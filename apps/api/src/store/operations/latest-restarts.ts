@@ -15,6 +15,8 @@ export interface LatestRestart {
    * pruned at the end of its retention period can also count as `removed`.
    */
   readonly state: 'live' | 'dead' | 'restarting' | 'completed' | 'removed';
+  /** How a `removed` task ended, if that is still recorded. */
+  readonly end?: 'cancelled' | 'forwarded' | 'deleted';
 }
 
 interface Row {
@@ -25,6 +27,7 @@ interface Row {
   readonly state: number | null;
   readonly successor_id: string | null;
   readonly outcome: number | null;
+  readonly code: number | null;
   readonly new_id: string | null;
 }
 
@@ -33,7 +36,7 @@ interface Row {
  * `operation_tasks`, because the record of a restart is usually kept longer than the completed task.
  */
 const selectStates = `
-  SELECT j.id, t.id AS live_id, d.id AS dead_id, f.state, f.successor_id, o.outcome, o.new_id,
+  SELECT j.id, t.id AS live_id, d.id AS dead_id, f.state, f.successor_id, o.outcome, o.code, o.new_id,
     d.id IS NOT NULL AND EXISTS (
       SELECT 1 FROM operation_tasks p FORCE INDEX (operation_tasks_by_task)
       STRAIGHT_JOIN operations w FORCE INDEX (PRIMARY) ON w.id = p.operation_id
@@ -56,22 +59,29 @@ const stepOf = (row: Row): LatestRestart | string => {
   if (row.dead_id !== null) return { id, state: Number(row.is_taken) === 1 ? 'restarting' : 'dead' };
   if (row.state === finishedState.COMPLETED) return { id, state: 'completed' };
   if (row.outcome === outcomeNumber.passed) return { id: row.new_id ?? id, state: 'completed' };
+  if (row.state === finishedState.CANCELLED) return { id, state: 'removed', end: 'cancelled' };
+  if (row.state === finishedState.FORWARDED) return { id, state: 'removed', end: 'forwarded' };
+  // A cancellation has a code. It is not final, because the task can be restored.
+  if (row.outcome === outcomeNumber.removed && row.code === null)
+    return { id: row.new_id ?? id, state: 'removed', end: 'deleted' };
   const successorId = row.state === finishedState.RESTARTED ? row.successor_id : row.new_id;
   return successorId ?? { id, state: 'removed' };
 };
 
 /**
  * Returns a map from each given id to the task's latest restart. Leaves out tasks whose chain of restarts could not be
- * followed to its end within `maxLookups`.
+ * followed to its end within `maxLookups` for all tasks, or within `maxSteps` statements.
  */
 export const readLatestRestarts = async (
   sql: Sql,
   ids: readonly string[],
   maxLookups = Infinity,
+  maxSteps = Infinity,
 ): Promise<Map<string, LatestRestart>> => {
   const latest = new Map<string, LatestRestart>();
   let firstIds = new Map(ids.map((id) => [id, id]));
-  for (let lookups = firstIds.size; firstIds.size > 0 && lookups <= maxLookups; lookups += firstIds.size) {
+  let lookups = firstIds.size;
+  for (let steps = 0; firstIds.size > 0 && lookups <= maxLookups && steps < maxSteps; steps += 1) {
     const next = new Map<string, string>();
     for (const row of await sql.rows<Row>(selectStates, [idList([...firstIds.keys()])])) {
       const firstId = firstIds.get(row.id) ?? row.id;
@@ -80,6 +90,20 @@ export const readLatestRestarts = async (
       else latest.set(firstId, step);
     }
     firstIds = next;
+    lookups += next.size;
   }
   return latest;
+};
+
+/** An erasure does not count, because it also deletes tasks that have completed. */
+const selectDiscarded = `
+  SELECT o.task_id FROM ${idTable} j
+  STRAIGHT_JOIN operation_tasks o FORCE INDEX (operation_tasks_by_task) ON o.task_id = j.id
+  STRAIGHT_JOIN operations w FORCE INDEX (PRIMARY) ON w.id = o.operation_id
+  WHERE o.outcome = ${outcomeNumber.deleted} AND w.action IN ('delete', 'purge')`;
+
+/** Returns those of `ids` that an operation deleted while they were dead or enqueued. */
+export const findDiscarded = async (sql: Sql, ids: readonly string[]): Promise<Set<string>> => {
+  const rows = ids.length === 0 ? [] : await sql.rows<{ task_id: string }>(selectDiscarded, [idList(ids)]);
+  return new Set(rows.map((row) => row.task_id));
 };
