@@ -15,6 +15,7 @@ import {
 } from '../../features/activity/audit-text.js';
 import { QueueLink } from '../../features/addresses/links.js';
 import { auditFilterOf, auditIssuesOf, type AuditSearch } from '../../features/addresses/search.js';
+import { saveFile } from '../../features/changes/csv-export.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { ErrorNotice, FactSkeletons, FilterIssues } from '../../features/reads/query-result.js';
@@ -102,13 +103,6 @@ const actionChoices = auditAction.options
   .filter((action) => !unrecordedActions.includes(action))
   .map((action) => ({ value: action, label: action }));
 
-const download = (text: string, name: string, type: string): void => {
-  const url = URL.createObjectURL(new Blob([text], { type }));
-  const link = Object.assign(document.createElement('a'), { href: url, download: name });
-  link.click();
-  URL.revokeObjectURL(url);
-};
-
 const exportFormats = [
   { label: 'Export CSV', name: 'audit.csv', type: 'text/csv', format: formatCsv },
   { label: 'Export JSON lines', name: 'audit.jsonl', type: 'application/jsonl', format: formatJsonLines },
@@ -121,7 +115,7 @@ const ExportActions = ({ filter }: { readonly filter: AuditFilter }) => {
     setRunning(label);
     try {
       const { entries, isTruncated } = await readEntries((page) => readAuditPage(filter, page));
-      download(format(entries), name, type);
+      saveFile(name, new Blob([format(entries)], { type }));
       const older = isTruncated ? '; older ones are left out: narrow the filter to export them' : '';
       showSuccess(`Exported ${formatCounted(entries.length, 'entry', 'entries')}${older}`);
     } catch (error) {

@@ -1,9 +1,13 @@
 import { Button } from '@mantine/core';
 import type { QueryOf } from '@spool/client';
-import { limits, routes, type ExportFormat } from '@spool/contracts';
+import { limits, routes, type DeadTask, type ExportFormat } from '@spool/contracts';
 import { IconChevronDown } from '@tabler/icons-react';
 import { client, errorOf } from '../../api/client.js';
+import { readWholeList } from '../../api/whole-list.js';
+import { exportCsv, type CsvColumns } from '../../features/changes/csv-export.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
+import { shortTypeOf, shownHeadline } from '../../features/errors/error-text.js';
+import { formatCounted } from '../../ui/format.js';
 import { PopoverAction, PopoverList } from '../../ui/forms/popover-list.js';
 
 type Filter = { readonly [Name in keyof QueryOf<typeof routes.getDeadTaskHistogram>]?: string | undefined };
@@ -46,7 +50,60 @@ const download = async (format: ExportFormat, { filter, ids = [] }: ExportMenuPr
   }
 };
 
-/** Downloads the selected dead tasks, or all that match a filter, with their payloads, errors and attempts. */
+const shortColumns: CsvColumns<DeadTask> = {
+  Task: ({ id }) => id,
+  Thread: ({ threadId }) => threadId,
+  Queue: ({ queue }) => queue,
+  Type: ({ type }) => type,
+  'Died at': ({ diedAt }) => diedAt,
+  Attempts: ({ attempt }) => attempt,
+  Error: shownHeadline,
+  'Root cause': ({ rootCause, error }) => shortTypeOf((rootCause ?? error).type ?? ''),
+  'Error group': ({ group }) => group,
+};
+
+/** The list has no filter for ids, so selected tasks are picked from its pages until all are found. */
+async function* readDeadTasks({ filter, ids = [] }: ExportMenuProps, signal: AbortSignal) {
+  const missing = new Set(ids);
+  let count = 0;
+  const pages = readWholeList(
+    (api, page, options) => api.deadTasks.list({ ...filter, ...page }, options),
+    signal,
+  );
+  for await (const tasks of pages) {
+    const wanted = ids.length === 0 ? tasks : tasks.filter(({ id }) => missing.delete(id));
+    count += wanted.length;
+    yield wanted;
+    if (ids.length > 0 && missing.size === 0) return;
+  }
+  if (count === 0)
+    throw new Error(
+      ids.length === 0 ? 'No dead task matches the filter.' : 'The selected tasks are no longer dead.',
+    );
+}
+
+const downloadShort = ({ filter, ids = [] }: ExportMenuProps): Promise<void> =>
+  exportCsv({
+    fileName: `dead-tasks${filter.queue === undefined ? '' : `-${filter.queue}`}-short.csv`,
+    selection: [filter, ids],
+    columns: shortColumns,
+    read: (signal) => readDeadTasks({ filter, ids }, signal),
+    total: ids.length === 0 ? undefined : ids.length,
+    describeGaps: (count) =>
+      count < ids.length
+        ? `The file lacks ${formatCounted(ids.length - count, 'selected task that is', 'selected tasks that are')} no longer dead.`
+        : null,
+  });
+
+const choices = [
+  ...formats.map(({ format, label }) => ({
+    label,
+    run: (props: ExportMenuProps) => download(format, props),
+  })),
+  { label: 'Short CSV, without payloads and traces', run: downloadShort },
+];
+
+/** Downloads the selected dead tasks, or all that match a filter. */
 export const ExportMenu = (props: ExportMenuProps) => (
   <PopoverList
     renderButton={(onToggle) => (
@@ -60,12 +117,12 @@ export const ExportMenu = (props: ExportMenuProps) => (
       </Button>
     )}
     renderList={(onClose) =>
-      formats.map(({ format, label }) => (
+      choices.map(({ label, run }) => (
         <PopoverAction
-          key={format}
+          key={label}
           onSelect={() => {
             onClose();
-            void download(format, props);
+            void run(props);
           }}
         >
           {label}

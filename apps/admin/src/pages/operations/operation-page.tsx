@@ -2,30 +2,16 @@ import {
   actionTraits,
   describeAllClear,
   describeUndoEffects,
-  operationOutcome,
   unitOf,
   type Operation,
   type OperationDetail,
   type OperationFailureCode,
-  type OperationOutcome,
-  type OperationTask,
   type RepeatedFailure,
 } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
-import {
-  useOperation,
-  useOperationCommand,
-  useOperationTasks,
-  type OperationCommand,
-} from '../../api/operations.js';
+import { useOperation, useOperationCommand, type OperationCommand } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
-import {
-  queueColumn,
-  QueueLink,
-  taskColumn,
-  TaskLink,
-  threadColumn,
-} from '../../features/addresses/links.js';
+import { QueueLink, TaskLink } from '../../features/addresses/links.js';
 import { showFailure } from '../../features/changes/toasts.js';
 import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import {
@@ -39,12 +25,9 @@ import {
 } from '../../features/operations/operation-text.js';
 import { PendingNotice } from '../../features/operations/pending-operations.js';
 import { SideEffectsWarning } from '../../features/operations/side-effects.js';
-import { LiveTable } from '../../features/reads/live-table.js';
 import { QueryResult } from '../../features/reads/query-result.js';
-import { StatusBadge, type TaskStatus } from '../../features/tasks/task-status.js';
 import { ActionButton, ConfirmedAction, CopyLink } from '../../ui/buttons/buttons.js';
 import { formatCount, formatCounted } from '../../ui/format.js';
-import { ChoiceFilter } from '../../ui/forms/filters.js';
 import { Facts, Page, PageActions, Section } from '../../ui/page/page.js';
 import { countColumn, type Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
@@ -54,6 +37,7 @@ import { describeUnfixed } from './error-progress-text.js';
 import { ErrorProgressList } from './error-progress.js';
 import { OperationFilter } from './operation-filter.js';
 import { OperationBadge, ProgressBar } from './operation-progress.js';
+import { OperationTasks } from './operation-tasks.js';
 import { PausedKeysNotice } from './paused-keys.js';
 import { RetryingNotice, RetryingTasks } from './retrying-tasks.js';
 import { StillDead } from './still-dead.js';
@@ -297,75 +281,6 @@ const OperationFailures = ({ operation }: OperationProps) => {
           rowKey={({ group, isNew }) => `${group} ${isNew}`}
         />
       )}
-    </Section>
-  );
-};
-
-const outcomes: Readonly<Record<OperationOutcome, { readonly label: string; readonly icon: TaskStatus }>> = {
-  pending: { label: 'pending', icon: 'scheduled' },
-  restarted: { label: 'waiting', icon: 'waiting' },
-  passed: { label: 'completed', icon: 'done' },
-  failed_again: { label: 'failed again', icon: 'dead' },
-  removed: { label: 'deleted since', icon: 'paused' },
-  deleted: { label: 'deleted', icon: 'done' },
-  done: { label: 'changed', icon: 'done' },
-  failed: { label: 'not processed', icon: 'backoff' },
-  undone: { label: 'undone', icon: 'restarted' },
-};
-
-const outcomesOf = ({ action }: Operation): readonly OperationOutcome[] => {
-  if (awaitsEnds({ action })) return operationOutcome.exclude(['deleted', 'done']).options;
-  return actionTraits[action].isFinal === true
-    ? ['pending', 'deleted', 'failed']
-    : ['pending', 'done', 'failed', 'undone'];
-};
-
-const outcomeChoices = (operation: Operation) =>
-  outcomesOf(operation).map((outcome) => ({ value: outcome, label: outcomes[outcome].label }));
-
-const restartColumns: readonly Column<OperationTask>[] = [
-  taskColumn('Dead task', ({ id }) => id, { width: 104 }),
-  taskColumn('Restarted as', ({ newId }) => newId, { width: 110 }),
-];
-const task = taskColumn<OperationTask>('Task', ({ id }) => id, { width: 104 });
-
-const columnsOf = (operation: Operation): readonly Column<OperationTask>[] => [
-  { name: 'Position', width: 64, align: 'end', showsOnPhone: false, cell: ({ place }) => formatCount(place) },
-  ...(awaitsEnds(operation) ? restartColumns : [task]),
-  {
-    name: awaitsEnds(operation) ? 'First outcome' : 'Outcome',
-    width: 130,
-    cell: ({ outcome }) => <StatusBadge status={outcomes[outcome].icon} label={outcomes[outcome].label} />,
-  },
-  queueColumn(),
-  threadColumn({ hasOwnLineOnPhone: true }),
-];
-
-const OperationTasks = ({ operation }: OperationProps) => {
-  const outcome = operationOutcome.safeParse(route.useSearch().outcome).data;
-  const navigate = route.useNavigate();
-  return (
-    <Section
-      title={unitOf(operation.action) === 'task' ? 'Tasks' : 'Threads'}
-      aside={
-        <ChoiceFilter
-          label="Outcome"
-          all="All"
-          value={outcome}
-          choices={outcomeChoices(operation)}
-          onChange={(value) =>
-            void navigate({ search: (before) => ({ ...before, outcome: value }), replace: true })
-          }
-        />
-      }
-    >
-      <LiveTable
-        label="Tasks of the operation"
-        columns={columnsOf(operation)}
-        list={useOperationTasks(operation.id, outcome)}
-        isFiltered={outcome !== undefined}
-        emptyText="The operation has no tasks."
-      />
     </Section>
   );
 };

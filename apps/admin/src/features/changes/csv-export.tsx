@@ -1,0 +1,95 @@
+/** Saves a list of tasks as a CSV file for people. A toast shows the progress, so the export outlives its page. */
+import { Button } from '@mantine/core';
+import { notifications } from '@mantine/notifications';
+import { csvLine, markAsText } from '@spool/contracts';
+import { errorOf } from '../../api/client.js';
+import { formatCount, formatCounted } from '../../ui/format.js';
+import { showFailure, showSuccess } from './toasts.js';
+
+/** The columns of a file: each heading with the value of its cells. */
+export type CsvColumns<Row> = Readonly<Record<string, (row: Row) => string | number | null | undefined>>;
+
+interface CsvExport<Row> {
+  readonly fileName: string;
+  /** Tells apart two exports with the same name of a file. */
+  readonly selection?: unknown;
+  readonly columns: CsvColumns<Row>;
+  /** Yields the rows page by page. If it throws, nothing is saved. */
+  readonly read: (signal: AbortSignal) => AsyncIterable<readonly Row[]>;
+  /** The expected number of rows, if it is known. */
+  readonly total?: number | undefined;
+  /** Says what the saved file lacks; null if it lacks nothing. */
+  readonly describeGaps?: (count: number) => string | null;
+}
+
+/** Hands a file to the browser's downloads. */
+export const saveFile = (name: string, content: Blob): void => {
+  const url = URL.createObjectURL(content);
+  Object.assign(document.createElement('a'), { href: url, download: name }).click();
+  URL.revokeObjectURL(url);
+};
+
+const lineOf = (cells: readonly (string | number | null | undefined)[]): string =>
+  csvLine(
+    cells.map((cell) => markAsText(String(cell ?? ''))),
+    'always',
+  );
+
+const progressOf = (count: number, total: number | undefined, onCancel: () => void) => (
+  <span className="undo-toast">
+    <span>
+      Exporting:{' '}
+      {total === undefined
+        ? formatCounted(count, 'task')
+        : `${formatCount(count)} of ${formatCounted(total, 'task')}`}
+    </span>
+    <Button size="compact-xs" variant="default" onClick={onCancel}>
+      Cancel the export
+    </Button>
+  </span>
+);
+
+/** The exports in progress, so that a double click starts only one. */
+const running = new Set<string>();
+
+/** Reads all rows and then saves the file. It keeps only the lines of each page, in a blob outside the page's heap. */
+export const exportCsv = async <Row,>(request: CsvExport<Row>): Promise<void> => {
+  const { fileName, selection, columns, read, total, describeGaps } = request;
+  const key = JSON.stringify([fileName, selection]);
+  if (running.has(key)) return;
+  running.add(key);
+  const controller = new AbortController();
+  const cancel = () => controller.abort();
+  const id = notifications.show({
+    message: progressOf(0, total, cancel),
+    // An alert would interrupt a screen reader at every page.
+    role: 'group',
+    'aria-label': `Export of ${fileName}`,
+    autoClose: false,
+    withCloseButton: false,
+    withBorder: true,
+  });
+  // Excel needs the byte order mark to read the file as UTF-8.
+  const parts = [new Blob([`\ufeff${lineOf(Object.keys(columns))}`])];
+  const cells = Object.values(columns);
+  let count = 0;
+  try {
+    for await (const rows of read(controller.signal)) {
+      parts.push(new Blob([rows.map((row) => lineOf(cells.map((cell) => cell(row)))).join('')]));
+      count += rows.length;
+      notifications.update({ id, message: progressOf(count, total, cancel) });
+    }
+    controller.signal.throwIfAborted();
+    saveFile(fileName, new Blob(parts, { type: 'text/csv' }));
+    const saved = `Exported ${formatCounted(count, 'task')}`;
+    const gaps = describeGaps?.(count) ?? null;
+    if (gaps === null) showSuccess(`${saved}.`);
+    else showFailure(`${saved}, with gaps`, new Error(gaps));
+  } catch (error) {
+    if (controller.signal.aborted) showSuccess('The export was cancelled, and nothing was saved.');
+    else showFailure('Nothing was exported', errorOf(error));
+  } finally {
+    notifications.hide(id);
+    running.delete(key);
+  }
+};

@@ -1,0 +1,53 @@
+import type { Operation, OperationOutcome, OperationTask } from '@spool/contracts';
+import { readWholeList } from '../../api/whole-list.js';
+import { exportCsv, type CsvColumns } from '../../features/changes/csv-export.js';
+import { shortTypeOf } from '../../features/errors/error-text.js';
+import { formatCounted } from '../../ui/format.js';
+import { firstOutcomes, presentOutcomeOf } from './task-outcomes.js';
+
+const columns: CsvColumns<OperationTask> = {
+  Thread: ({ threadId }) => threadId,
+  Queue: ({ queue }) => queue,
+  Type: ({ type }) => type,
+  'Present outcome': (task) => presentOutcomeOf(task)?.label ?? 'unknown',
+  'Original error': ({ error }) => error?.headline,
+  'Root cause': ({ error }) => shortTypeOf(error?.type ?? ''),
+  'Dead task': ({ id }) => id,
+  'Restarted as': ({ newId }) => newId,
+  'Latest task': ({ current }) => current?.id,
+  'First outcome': ({ outcome }) => firstOutcomes[outcome].label,
+};
+
+/** Saves the tasks of a restart as CSV: all of them, or those with one first outcome. */
+export const exportRestart = (
+  { id, total }: Operation,
+  outcome: OperationOutcome | undefined,
+): Promise<void> => {
+  let fromOlderReplicas = 0;
+  async function* read(signal: AbortSignal) {
+    let count = 0;
+    const pages = readWholeList(
+      (api, page, options) => api.operations.tasks(id, { outcome, ...page }, options),
+      signal,
+    );
+    for await (const tasks of pages) {
+      count += tasks.length;
+      fromOlderReplicas += tasks.filter((task) => task.id !== null && task.current === undefined).length;
+      yield tasks;
+    }
+    // The retention deletes the tasks of an old operation before the operation itself.
+    if (outcome === undefined && count < total)
+      throw new Error('Spool no longer lists all tasks of the operation.');
+    if (count === 0) throw new Error('No task matches the filter.');
+  }
+  return exportCsv({
+    fileName: `restart-${id}${outcome === undefined ? '' : `-first-${outcome}`}.csv`,
+    columns,
+    read,
+    total: outcome === undefined ? total : undefined,
+    describeGaps: () =>
+      fromOlderReplicas === 0
+        ? null
+        : `An older replica listed ${formatCounted(fromOlderReplicas, 'task')} without type, error and present outcome. Export again after the upgrade.`,
+  });
+};
