@@ -34,7 +34,7 @@ describe('The headline of an error', () => {
       'httpx-refused': '[Errno 111] Connection refused',
       'sqlalchemy-unique': 'UNIQUE constraint failed: labels.tracking_number',
       'sqlalchemy-no-column': 'no such column: printed_at',
-      'pydantic-one-error': 'Input should be greater than 0 — weight_kg',
+      'pydantic-one-error': 'weight_kg: Input should be greater than 0',
       'pydantic-several-errors':
         'Input should be a valid number, unable to parse string as a number — weight_kg',
       'boto3-s3-no-such-key': 'The specified key does not exist.',
@@ -62,6 +62,11 @@ describe('The headline of an error', () => {
     'The receiver answered 503 Service Unavailable',
     '503 tasks are waiting',
     'Order 404 not found',
+    'Cannot ship order 4711: customer 17 has no address on file in the CRM',
+    "ENOENT: no such file or directory, open '/data/in/orders-2026-11-03.csv'",
+    'Could not deliver webhook {"id":7,"message":"Hello Anna"}',
+    'Could not sync order 412 {"id":412,"title":"Blue shoes"}',
+    'Unknown series in rate(orders[5m])',
     'Validation failed: email is required',
     'The mailbox is full, so this was dropped: {"to":"ann","message":"Hello Ann, here is your code"}',
     'Your card was declined. Ask the customer for another one, which must not be a prepaid card.',
@@ -69,6 +74,19 @@ describe('The headline of an error', () => {
     'Die Überweisung konnte nicht ausgeführt werden, weil das Konto des Empfängers aufgelöst wurde',
   ])('leaves "%s" as it is', (message) => {
     expect(headlineOf(message)).toBe(message);
+  });
+
+  it.each([
+    [
+      'Refund for order 4711 failed: 402 {"error":{"message":"Insufficient funds"}}',
+      '402 · Insufficient funds — Refund for order 4711 failed',
+    ],
+    ['Request failed (503): {"message":"Down"}', '503 · Down'],
+    ['503 {"message":"Down"}', '503 · Down'],
+    ['Slack API error 429: {"error":"ratelimited"}', '429 · ratelimited — Slack API error'],
+    ['[31m"weight" must be at most 31.5[0m', '"weight" must be at most 31.5'],
+  ])('keeps the status and the words of an application that throws %s', (message, expected) => {
+    expect(headlineOf(message)).toBe(expected);
   });
 
   it.each([
@@ -150,7 +168,7 @@ describe('The headline of an error', () => {
     [
       'the output of a command',
       'Command failed: pg_dump --format=custom billing\npg_dump: error: permission denied for table invoices\n',
-      'permission denied for table invoices — pg_dump',
+      'pg_dump: error: permission denied for table invoices',
     ],
     [
       'a traceback',

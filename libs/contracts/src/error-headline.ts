@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { bodyStart, reasonInBody } from './headlines/bodies.js';
 import { reasonInText } from './headlines/sentences.js';
-import { isVague, oneLine, onlyStatusPhrase, reasonWord, statusIn } from './headlines/words.js';
+import { hasWords, isVague, oneLine, onlyStatusPhrase, reasonWord, statusIn } from './headlines/words.js';
 import { limits } from './limits.js';
 import { type CauseChain, type ParsedTrace, parseTrace } from './traces/parse-trace.js';
 import { withoutPackage } from './traces/root-cause.js';
@@ -37,7 +37,9 @@ const longestCode = 16;
 const echoedInput =
   /[ \n]\[(?:SQL: |parameters: |type=\w|(?:insert into|update|delete from|select) )|; SQL (?:\[|statement:)/;
 
-const colourCode = /\p{Cc}\[[\d;]{1,20}m/gu;
+/** The service stores an error without the escape characters of its colours, but with the rest of their codes. */
+const colourCode = /\p{Cc}?\[[\d;]{1,20}m(?!\])/gu;
+const colourReset = /\[(?:0|22|39)m/;
 
 /** The title of a page repeats the status. */
 const leadingStatus = /^(?:HTTP |Error |Status ){0,2}[45]\d\d\W{1,3}(?=[A-Z])/;
@@ -53,23 +55,38 @@ const withLineBreaks = (text: string): string => text.replaceAll('<EOL>', '\n');
 /** The gap is ASCII, because V8 searches a text of single bytes much faster. */
 const proseOf = (text: string): string => withLineBreaks(endsOf(text, endCharacters, endCharacters, ' ... '));
 
-const hasOwnReason = (before: string): boolean =>
-  before.split(/: |\n/, 20).some((clause) => reasonWord.test(clause) && !isVague(clause));
+/** The usual way to throw after a failed call is `${what} failed: ${status} ${body}`. An order's number has no such label. */
+const statusBeforeBody = /(?:^|[:(-] ?|\b(?:error|failed|with|got) )([45]\d\d)[):, -]{0,4}["'[]{0,2}$/i;
+const errorMember = /(?:errors?|fault|exception|code|details?)\\?["']? ?(?::|=>)/i;
+const callWords = /\b(?:failed|error|response|responded|answered|returned|said)\b/i;
+
+/** Whether an object without a status is data that the message quotes, such as a payload, and not a response. */
+const isData = (before: string, body: string): boolean => {
+  if (!body.startsWith('{') || !hasWords(before)) return false;
+  if (before.split(/: |\n/, 20).some((clause) => reasonWord.test(clause) && !isVague(clause))) return true;
+  return !callWords.test(before) && !errorMember.test(body.slice(0, endCharacters));
+};
+
+/** The application's own few words before a body say which call failed. */
+const callOf = (before: string): string => {
+  const words =
+    /^([\p{L}\d /#_.'-]{1,60}? (?:failed|error))(?:[ :(]{1,3}[45]\d\d)?[): ]{0,4}$/u.exec(before)?.[1] ?? '';
+  return words.split(' ').length > 2 && statusIn(words) === undefined ? words : '';
+};
 
 /** A member of a body can quote another body, which `depth` allows. */
 const findIn = (message: string, depth = 1): Finding => {
   const echoAt = message.slice(0, longestPreface).search(echoedInput);
   const own = echoAt > 0 ? message.slice(0, echoAt) : message;
-  const plain = own.includes('\u001b') ? own.replaceAll(colourCode, '') : own;
+  const plain = colourReset.test(own) ? own.replaceAll(colourCode, '') : own;
   // A page needs no line breaks, because `<EOL>` is dropped with its tags.
   const text = /[{[]<EOL>/.test(plain.slice(0, longestPreface)) ? withLineBreaks(plain) : plain;
   const bodyAt = text.slice(0, longestPreface).search(bodyStart);
   const before = proseOf(bodyAt < 0 ? text : text.slice(0, bodyAt));
-  const status = statusIn(before);
-  if (bodyAt < 0) return { status, reason: reasonInText(before) };
-  // An error that gives its own reason quotes data, and not a response.
-  const isData = status === undefined && text[bodyAt] === '{' && hasOwnReason(before);
-  const quoted = isData ? '' : reasonInBody(text.slice(bodyAt));
+  if (bodyAt < 0) return { status: statusIn(before), reason: reasonInText(before) };
+  const status = statusIn(before) ?? statusBeforeBody.exec(before)?.[1];
+  const quoted =
+    status === undefined && isData(before, text.slice(bodyAt)) ? '' : reasonInBody(text.slice(bodyAt));
   if (quoted === '') {
     const isPage = text[bodyAt] === '<';
     return {
@@ -80,7 +97,9 @@ const findIn = (message: string, depth = 1): Finding => {
   const inner = depth > 0 ? findIn(quoted, depth - 1) : { status: undefined, reason: oneLine(quoted) };
   return {
     status: status ?? inner.status ?? statusIn(text.slice(bodyAt, bodyAt + endCharacters)),
-    reason: inner.reason.replace(leadingStatus, ''),
+    reason: [inner.reason.replace(leadingStatus, ''), callOf(before)]
+      .filter((part) => part !== '')
+      .join(' — '),
   };
 };
 

@@ -5,9 +5,7 @@ import {
   type Operation,
   type OperationDetail,
   type OperationGroupRequest,
-  type OperationOutcome,
   type OperationPreview,
-  type OperationTask,
   type routes,
 } from '@spool/contracts';
 import { useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/react-query';
@@ -61,16 +59,6 @@ export const useOperation = (id: string) => {
     refetchInterval: ({ state: { data } }) => data !== undefined && pollMsOf(data),
   });
 };
-
-const keyOfTask = ({ place }: OperationTask): string => String(place);
-
-/** The tasks of an operation with their outcomes, in order. */
-export const useOperationTasks = (id: string, outcome: OperationOutcome | undefined) =>
-  useLiveList(
-    ['operations', 'tasks', id, outcome],
-    (page, options) => client.operations.tasks(id, { outcome, ...page }, options),
-    keyOfTask,
-  );
 
 /**
  * The preview of an operation, with its threads in pages. It is read at each visit. It is not live, so that no count

@@ -14,6 +14,7 @@ import {
 /** A list shows about so much of a headline, so a shorter text needs no other order. */
 const shownCharacters = 60;
 const phoneCharacters = 40;
+const mostLeadingCharacters = 25;
 const mostClauses = 12;
 
 /** A frame, a numbered line of source code, a part of a printed object, or a pointer to the documentation. */
@@ -144,7 +145,10 @@ const withReasonFirst = (line: string): string => {
   // Wrappers put their words before those of the cause, so the last of several vague clauses is the innermost.
   const lead = specific ?? telling.find(({ isSentence }) => isSentence) ?? telling.at(-1) ?? first;
   const from = ({ at }: Clause): string => (at === 0 ? line : unwrapped(line.slice(at)));
-  if (from(first).length <= phoneCharacters) return from(first);
+  // A reason that is in sight behind a few words needs no other order.
+  const isInSight =
+    lead.at - first.at <= mostLeadingCharacters && from(first).length <= 1.25 * shownCharacters;
+  if (from(first).length <= phoneCharacters || isInSight) return from(first);
   return withContext(withReasonInSight(from(lead)), clauses.slice(0, clauses.indexOf(lead)));
 };
 

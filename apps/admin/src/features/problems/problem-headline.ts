@@ -118,6 +118,8 @@ export const headlineOf = (problem: HealthProblem) => {
   const [title, facts] = writers[problem.kind]((name) => problem.numbers[name] ?? 0, problem);
   const error = errorOf(problem);
   const type = shortTypeOf(problem.errorType ?? '');
-  const detail = [facts, error, error === '' ? '' : type].filter((part) => part !== '').join(' · ');
+  const detail = [facts, error, error === '' || error === type ? '' : type]
+    .filter((part) => part !== '')
+    .join(' · ');
   return { title, facts, error, detail: detail || problem.message };
 };

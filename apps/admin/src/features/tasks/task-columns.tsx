@@ -72,7 +72,7 @@ const usual = [
 const compact = [task, state, queueColumn<TaskSummary>(), typeColumn, threadColumn<TaskSummary>()];
 const withError = [
   ...compact,
-  errorColumn,
+  { ...errorColumn, wishedWidth: 340 },
   attemptColumn,
   ageColumn<TaskSummary>('Scheduled', ({ scheduledAt }) => scheduledAt, { showsOnPhone: false }),
 ];

@@ -19,6 +19,9 @@ const toneOf = ({ strip, isGone }: StripRow): string => {
   return frontOf(strip)?.state === 'DEAD' ? 'dead' : 'stuck';
 };
 
+/** One line of the narrow column of ids. */
+const maxNarrowId = 22;
+
 /** Three lines of the column. A longer id is cut to one line. */
 const maxWholeId = 60;
 
@@ -70,6 +73,8 @@ export const StripList = ({ pages, emptyText }: StripListProps) => {
   const names = useMemo(() => namesOf(pages.flat()), [pages]);
   const shorten = useMemo(() => shortenerOf(names), [names]);
   const cutName = useMemo(() => cutAmong([...names, ...pages.flat().flatMap(otherNamesOf)]), [names, pages]);
+  // The first rows decide, so that a later one moves no column.
+  const [hasLongIds] = useState(() => pages.flat().some(({ threadId }) => threadId.length > maxNarrowId));
   const move = (by: number): void => {
     const shown = [...(list?.querySelectorAll('.strip-row') ?? [])];
     const at = shown.findIndex((row) => row.contains(document.activeElement));
@@ -88,6 +93,7 @@ export const StripList = ({ pages, emptyText }: StripListProps) => {
     <div
       ref={setList}
       className="strip-list"
+      data-long-ids={hasLongIds}
       data-long-names={names.some(({ length }) => length > maxNarrowName)}
     >
       <output className="strip-news">

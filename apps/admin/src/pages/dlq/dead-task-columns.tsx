@@ -5,18 +5,33 @@ import { useMemo } from 'react';
 import { queueColumn, ThreadLink } from '../../features/addresses/links.js';
 import { InQueue } from '../../features/addresses/queue-name.js';
 import { ErrorAbove, ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
-import { shownHeadline } from '../../features/errors/error-text.js';
+import { shortTypeOf, shownHeadline } from '../../features/errors/error-text.js';
 import { describeWaiting, EndHoldAction, threadOf } from '../../features/task-actions/death-hold.js';
 import { RestartRowButton } from '../../features/task-actions/task-restart.js';
-import { formatCount } from '../../ui/format.js';
+import { formatCount, formatRoughDuration } from '../../ui/format.js';
 import { actionsColumn, ageColumn, type Column } from '../../ui/tables/columns.js';
 import { Name } from '../../ui/text/name.js';
+import { IsolatedText } from '../../ui/text/text.js';
+import { useNow } from '../../ui/time/time.js';
 
 const OpenLink = ({ id }: { readonly id: string }) => (
   <Link to="/dlq" search={(before) => ({ ...before, open: id })} className="untrusted">
     {id}
   </Link>
 );
+
+/** In a table that is too narrow for the column of times, the age stands below the id. */
+const IdCell = ({ task: { id, diedAt } }: { readonly task: DeadTask }) => {
+  const age = formatRoughDuration(Math.max(0, useNow() - Date.parse(diedAt)));
+  return (
+    <>
+      <OpenLink id={id} />
+      <div className="when-narrow faint" title={`Died ${age} ago`}>
+        {age}
+      </div>
+    </>
+  );
+};
 
 interface MarkProps {
   readonly icon: Icon;
@@ -68,17 +83,23 @@ interface ErrorCellProps {
   readonly headlineAbove: string | undefined;
 }
 
-/** In a table that is too narrow for the column of queues, the queue takes the second line. */
-const ErrorCell = ({ task: { error, rootCause, headline, queue }, headlineAbove }: ErrorCellProps) => (
-  <div className="dead-error">
-    {shownHeadline({ error, rootCause, headline }) === headlineAbove ? (
-      <ErrorAbove />
-    ) : (
-      <ErrorCause compact error={error} rootCause={rootCause} headline={headline} />
-    )}
-    <InQueue queue={queue} />
-  </div>
-);
+/** In a table that is too narrow for the column of queues, the queue takes the place of the function. */
+const ErrorCell = ({ task: { error, rootCause, headline, queue }, headlineAbove }: ErrorCellProps) => {
+  const shown = shownHeadline({ error, rootCause, headline });
+  const type = shown === '' || shown === headlineAbove ? '' : shortTypeOf((rootCause ?? error).type ?? '');
+  return (
+    <div className="dead-error">
+      {shown === headlineAbove ? (
+        <ErrorAbove />
+      ) : (
+        <ErrorCause compact error={error} rootCause={rootCause} headline={headline} />
+      )}
+      <div className="when-narrow dead-origin">
+        {type !== '' && <IsolatedText className="untrusted faint" text={type} />} <InQueue queue={queue} />
+      </div>
+    </div>
+  );
+};
 
 const factsOf = (headlineAbove: string | undefined): readonly Column<DeadTask>[] => [
   {
@@ -87,7 +108,7 @@ const factsOf = (headlineAbove: string | undefined): readonly Column<DeadTask>[]
     idOf: ({ id }) => id,
     showsOnPhone: false,
     showsWhenNarrow: true,
-    cell: ({ id }) => <OpenLink id={id} />,
+    cell: (task) => <IdCell task={task} />,
   },
   {
     name: 'Thread and type',

@@ -23,7 +23,14 @@ import { Neighbours } from '../text/name.js';
 import { cutAmong, type CutName } from '../text/short-names.js';
 import { Term } from '../text/term.js';
 import type { Column } from './columns.js';
-import { cellClasses, gridVariables, nameWidthsOf, rowHeightOf, type NameWidths } from './grid.js';
+import {
+  cellClasses,
+  gridVariables,
+  nameWidthsOf,
+  rowHeightOf,
+  tableClasses,
+  type NameWidths,
+} from './grid.js';
 import { useScroller } from './scroller.js';
 import type { Selection } from './selection.js';
 import './table.css';
@@ -286,7 +293,7 @@ const BodyRow = <Row,>({ table, model, rowHeight, keys, neighbours }: BodyRowPro
         const content = flexRender(cell.column.columnDef.cell, cell.getContext());
         return (
           column !== undefined && (
-            <td className={cellClasses(column)} key={cell.id}>
+            <td className={cellClasses(column)} key={column.name}>
               {cutName === undefined ? content : <Neighbours value={cutName}>{content}</Neighbours>}
             </td>
           )
@@ -314,7 +321,7 @@ export const DataTable = <Row,>(props: DataTableProps<Row>) => {
   );
   return (
     <table
-      className="data-table"
+      className={tableClasses(columns)}
       aria-label={label}
       aria-rowcount={rows.length + headRows}
       style={grid as CSSProperties}
@@ -362,7 +369,7 @@ interface RowSkeletonsProps<Row> {
 /** The placeholder of a table that is loading, with the same grid. */
 export const RowSkeletons = <Row,>({ columns, hasSelection }: RowSkeletonsProps<Row>) => (
   <output
-    className="data-table"
+    className={tableClasses(columns)}
     aria-label="Loading"
     style={gridVariables(columns, { rows: [], nameWidths: {}, hasSelection }) as CSSProperties}
   >

@@ -109,6 +109,10 @@ export const gridVariables = <Row>(
   };
 };
 
+/** The classes of a table. */
+export const tableClasses = <Row>(columns: readonly Column<Row>[]): string =>
+  columns.filter(isOnPhone).some(isOnOwnLine) ? 'data-table own-lines' : 'data-table';
+
 /** The classes of a column's cells. */
 export const cellClasses = <Row>(column: Column<Row>): string =>
   [

@@ -1,14 +1,15 @@
 import {
   createContext,
   Fragment,
+  memo,
   use,
-  useLayoutEffect,
+  useCallback,
   useMemo,
-  useRef,
   useState,
   type CSSProperties,
   type ReactNode,
 } from 'react';
+import { flushSync } from 'react-dom';
 import { showMarks } from './direction-marks.js';
 import { cutAmong, type CutName, type NamePart } from './short-names.js';
 import { VisibleText } from './text.js';
@@ -27,33 +28,36 @@ interface Room {
 }
 
 /** The box of a name is laid out for the whole name, so a cut never changes the room. */
-const roomOf = (box: HTMLElement): Room | null => {
+const roomOf = (box: Element): Room | null => {
   const { clientWidth: widthPx, scrollWidth: wholePx } = box;
   if (wholePx <= widthPx) return null;
   const { fontWeight, fontSize, fontFamily } = getComputedStyle(box);
   return { widthPx, wholePx, font: `${fontWeight} ${fontSize} ${fontFamily}`, fontSize };
 };
 
-const useRoom = (text: string) => {
-  const box = useRef<HTMLElement>(null);
-  const [room, setRoom] = useState<Room | null>(null);
-  useLayoutEffect(() => {
-    const element = box.current;
-    if (element === null || text === '') return undefined;
-    const measure = (): void => {
-      const now = roomOf(element);
-      setRoom((before) => (JSON.stringify(before) === JSON.stringify(now) ? before : now));
-    };
-    measure();
-    const observer = new ResizeObserver(measure);
-    observer.observe(element);
-    document.fonts.addEventListener('loadingdone', measure);
-    return () => {
-      observer.disconnect();
-      document.fonts.removeEventListener('loadingdone', measure);
-    };
-  }, [text]);
-  return { box, room };
+/** The boxes of the names on the page, each with the function that takes its room. */
+const boxes = new Map<Element, (room: Room | null) => void>();
+
+/** Reads all boxes before it changes one, so that the page is laid out once, and draws the cuts before the next paint. */
+const measure = (elements: readonly Element[]): void => {
+  const rooms = elements.map((element) => ({ element, room: roomOf(element) }));
+  flushSync(() => {
+    for (const { element, room } of rooms) boxes.get(element)?.(room);
+  });
+};
+
+// An observer also reports each box when it is first laid out.
+const observer = new ResizeObserver((entries) => measure(entries.map(({ target }) => target)));
+document.fonts.addEventListener('loadingdone', () => measure([...boxes.keys()]));
+
+/** Watches a box until the returned function is called. */
+const watchRoom = (box: Element, onRoom: (room: Room | null) => void): (() => void) => {
+  boxes.set(box, onRoom);
+  observer.observe(box);
+  return () => {
+    boxes.delete(box);
+    observer.unobserve(box);
+  };
 };
 
 const canvas = document.createElement('canvas').getContext('2d');
@@ -71,7 +75,7 @@ const partsIn = ({ widthPx, wholePx, font }: Room, text: string, cutName: CutNam
 };
 
 const cutNameAround = (node: Node): Element | null | undefined =>
-  (node instanceof Element ? node : node.parentElement)?.closest('.name:has(.name-cut)');
+  (node instanceof Element ? node : node.parentElement)?.closest('.name[data-cut]');
 
 // A pointer cannot select the part of a name that is cut, so a copy that begins or ends in such a name takes all of it.
 document.addEventListener('copy', () => {
@@ -96,14 +100,23 @@ interface NameProps {
  * and loses what it shares with its neighbours if it does not fit. Elsewhere it is whole, and wraps. What is cut stays
  * in the document, for copies and screen readers.
  */
-export const Name = ({ text, isPlain = false, among }: NameProps) => {
+export const Name = memo(function Name({ text, isPlain = false, among }: NameProps) {
   const ofList = use(Neighbours);
   const cutName = among ?? ofList;
-  const { box, room } = useRoom(text);
+  const [room, setRoom] = useState<Room | null>(null);
+  const watch = useCallback((box: HTMLElement) => watchRoom(box, setRoom), []);
   const parts = useMemo(() => room && partsIn(room, text, cutName), [room, text, cutName]);
   const whole = showMarks(text);
   return (
-    <bdi ref={box} className={isPlain ? 'name' : 'name untrusted'} title={whole} data-whole={whole}>
+    // Another text gets another box, because the size of a full box would not change.
+    <bdi
+      key={text}
+      ref={watch}
+      className={isPlain ? 'name' : 'name untrusted'}
+      title={whole}
+      data-whole={whole}
+      data-cut={parts === null ? undefined : ''}
+    >
       {parts?.map((part, index) =>
         part.isCut ? (
           <span key={index} className="name-cut" style={{ fontSize: room?.fontSize }}>
@@ -117,7 +130,7 @@ export const Name = ({ text, isPlain = false, among }: NameProps) => {
       ) ?? <VisibleText text={text} />}
     </bdi>
   );
-};
+});
 
 /** Several names in one line. They share its width, but leave each other enough to be read. */
 export const NameList = ({
