@@ -3,7 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import { JsonText } from '@spool/client';
 import { signInNew } from '@spool/test-bed/support/callers.js';
 import { until } from '@spool/test-bed/support/eventually.js';
-import { makeDeadTask } from '@spool/test-bed/support/picture.js';
+import { makeDeadTask, takeOne } from '@spool/test-bed/support/picture.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import type { Page } from 'playwright-core';
 import { chooseAction, setUpConsole, toast } from './support/console.js';
@@ -97,6 +97,25 @@ describe('an edited payload', () => {
     await expectText(page, `Task ${id} is no longer stored`);
     await expectText(page, 'The payload was edited');
     expect(await page.getByRole('main').innerText()).not.toContain('DE0l');
+  });
+
+  it('is still shown after the corrected task has died again and was restarted', async () => {
+    const { queue, id } = await die();
+    const page = await stage.open(`/tasks/${id}`);
+    await edit(page, 'DE0l', 'DE01');
+    const corrected = await send(page, id);
+    const { leaseToken } = await takeOne(stage.client, queue);
+    await stage.client.tasks.fail(corrected, {
+      leaseToken,
+      error: { message: 'The bank is closed' },
+      retryable: false,
+    });
+    const { results } = await stage.client.deadTasks.restart({ ids: [corrected] });
+
+    await stage.open(`/tasks/${results[0].newId}`);
+
+    expect(await changedLines(page)).toEqual(['- "iban": "DE0l"', '+ "iban": "DE01"']);
+    await expectText(page, `in the restart of task ${id},`);
   });
 
   it('leaves no mark if nothing was changed, and sends no reason if none was given', async () => {

@@ -13,6 +13,7 @@ import {
 } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { eventually, setUpFolder, until } from '@spool/test-bed/support/eventually.js';
+import { passOn, startHttpProxy } from '@spool/test-bed/support/http-servers.js';
 import { setUpSpool, startSpool } from '@spool/test-bed/support/spool.js';
 import { idsOf, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { commandLine, commandLineOf } from './support/command-line.js';
@@ -81,6 +82,50 @@ describe('The command line: the DLQ and operations', () => {
     await cli.json('dead', 'delete', third, '--yes', '--reason', '');
     const { items } = await tasks.read(pageOf(auditEntry), '/v1/activity?queue=reasons&limit=3');
     expect(items.map(({ reason }) => reason)).toEqual([null, 'A duplicate', 'Wrong\nIBAN']);
+  });
+
+  it('restarts and deletes without the reason, and warns, if the service is too old for it', async () => {
+    const [first = '', second = ''] = await makeDead('old-reasons', 2);
+    const errors = [{ path: '/reason', message: 'There is no "reason" here.' }];
+    const refusal = {
+      type: 'about:blank',
+      title: 'Invalid',
+      status: 400,
+      code: 'validation_failed',
+      detail: 'The request is not valid.',
+      requestId: '1',
+      errors,
+    };
+    const older = await startHttpProxy(spool.url, (call) =>
+      call.path.startsWith('/v1/dead-tasks/') && call.body.includes('"reason"')
+        ? call.response
+            .writeHead(400, { 'content-type': 'application/problem+json' })
+            .end(JSON.stringify(refusal))
+        : passOn(call),
+    );
+    try {
+      for (const command of [
+        ['restart', first],
+        ['delete', second],
+      ]) {
+        const { code, stderr } = await cli.run([
+          '--url',
+          older.url,
+          'dead',
+          ...command,
+          '--yes',
+          '--reason',
+          'Ticket 1',
+        ]);
+        expect({ code, stderr }).toEqual({
+          code: 0,
+          stderr: expect.stringContaining('too old to keep a reason'),
+        });
+      }
+    } finally {
+      older.close();
+    }
+    expect(await tasks.deadTasks({ queue: 'old-reasons' })).toEqual([]);
   });
 
   it('records the reason for dropping the dead task of a held thread', async () => {

@@ -61,7 +61,7 @@ export const operationRoutes = {
     summary: 'List the tasks of a bulk operation with their outcomes',
     description: paragraphs(
       'A restarted task has the outcome `restarted` until the task ends. The outcome then becomes `passed`, `failed_again` or `removed`.',
-      '`outcome` is the first outcome, and `current` follows the task through later restarts. With the header `Prefer: return=minimal`, the response leaves out `error`, for which Spool reads each stack trace. Send it if you poll the list.',
+      '`outcome` is the first outcome, and `current` follows the task through later restarts. The response has `error` only with the header `Prefer: return=representation`, because Spool must read each stack trace for it.',
     ),
     params: operationParams,
     query: operationTaskQuery,

@@ -10,7 +10,7 @@ let hasClickSent = false;
 document.addEventListener(
   'click',
   (event) => {
-    if (event.detail <= 1) hasClickSent = false;
+    if (event.detail !== 2) hasClickSent = false;
     if (!hasClickSent) return;
     event.preventDefault();
     event.stopPropagation();

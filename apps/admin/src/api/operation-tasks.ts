@@ -4,13 +4,10 @@ import { useLiveList } from './live/live-list.js';
 
 const keyOfTask = ({ place }: OperationTask): string => String(place);
 
-/** The list shows no errors, so the service need not read their stack traces at each refresh. */
-const headers = { Prefer: 'return=minimal' };
-
 /** The tasks of an operation with their outcomes, in order. `outcome` selects by the first outcome. */
 export const useOperationTasks = (id: string, outcome: OperationOutcome | undefined) =>
   useLiveList(
     ['operations', 'tasks', id, outcome],
-    (page, options) => client.operations.tasks(id, { outcome, ...page }, { headers, ...options }),
+    (page, options) => client.operations.tasks(id, { outcome, ...page }, options),
     keyOfTask,
   );

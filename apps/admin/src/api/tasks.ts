@@ -13,16 +13,13 @@ import { queryOptions, useQuery, useQueryClient } from '@tanstack/react-query';
 import { client, idOf, useChange, useRead, type Reasoned } from './client.js';
 import { pageSize, useLiveList } from './live/live-list.js';
 import { payloadClient } from './payload-client.js';
-
-const taskQuery = (id: string) =>
-  queryOptions({
-    queryKey: ['tasks', 'detail', id],
-    queryFn: ({ signal }) => client.tasks.get(id, { signal }),
-    meta: { changes: ['tasks', 'dead-tasks', 'operations'] },
-  });
+import { editQuery } from './payload-edit.js';
 
 /** A task with payload and history. */
-export const useTask = (id: string) => useQuery(taskQuery(id));
+export const useTask = (id: string) =>
+  useRead(['tasks', 'detail', id], (options) => client.tasks.get(id, options), {
+    changes: ['tasks', 'dead-tasks', 'operations'],
+  });
 
 const logEveryMs = 2_000;
 
@@ -63,7 +60,7 @@ export const useChain = (id: string) => useQuery(chainQuery(id));
 
 const chainPatienceMs = 1_000;
 
-/** A task that briefly waits for the first reads of its chain and of its payload before an edit, which would push the page down. */
+/** A task that briefly waits for the first reads of its chain and of the edit of its payload, which would push the page down. */
 export const useTaskWithChain = (id: string) => {
   const queryClient = useQueryClient();
   return useRead(
@@ -73,11 +70,10 @@ export const useTaskWithChain = (id: string) => {
       const isUnread = ({ queryKey }: { readonly queryKey: readonly unknown[] }): boolean =>
         queryClient.getQueryState(queryKey) === undefined;
       const chain = chainQuery(id);
-      const original =
-        task.edit === undefined || task.restartedFrom === undefined ? null : taskQuery(task.restartedFrom);
+      const edit = editQuery(task);
       const reads = [
         ...(hasChain(task) && isUnread(chain) ? [queryClient.prefetchQuery(chain)] : []),
-        ...(original !== null && isUnread(original) ? [queryClient.prefetchQuery(original)] : []),
+        ...(task.restartedFrom !== undefined && isUnread(edit) ? [queryClient.prefetchQuery(edit)] : []),
       ];
       if (reads.length > 0)
         await Promise.race([

@@ -7,11 +7,17 @@ import { formatDuration } from '../../ui/format.js';
 import { showMarks } from '../../ui/text/direction-marks.js';
 import { useAgeMs } from '../../ui/time/time.js';
 
+/** A replica of 0.9.0 knows no reason for the restart or the deletion of a single dead task. */
+const describeIssue = ({ path, message }: SpoolProblem['errors'][number]): string =>
+  path === '/reason' && message.startsWith('There is no')
+    ? 'An older replica of Spool cannot keep a reason. Try again after the upgrade, or empty the field Reason.'
+    : `${path}: ${message}`;
+
 /** Returns the message of an error; the messages of its fields, if it has any. */
 export const describeError = (error: Error): string =>
   showMarks(
     error instanceof SpoolProblem && error.errors.length > 0
-      ? error.errors.map(({ path, message }) => `${path}: ${message}`).join(' ')
+      ? error.errors.map(describeIssue).join(' ')
       : error.message,
   );
 

@@ -243,7 +243,7 @@ export const TaskView = ({ task, onDeleted, ...choice }: TaskViewProps) => {
     <>
       {isDead && <DeathCause task={task} />}
       {(!isDead || task.expired === true || hasChain(task)) && <ExplanationText task={task} />}
-      <EditSection task={task} />
+      {task.restartedFrom !== undefined && <EditSection task={task} />}
       <PendingNotice lead="This task waits for its turn in" operations={task.pendingIn} />
       <TaskHold task={task} onDeleted={onDeleted} />
       {isDead && tabs}

@@ -52,7 +52,7 @@ const RestartOutcome = ({ task }: { readonly task: OperationTask }) => {
 };
 
 /** The latest task, unless that is still the dead task itself. */
-const restartedAs = ({ id, newId, current }: OperationTask): string | null =>
+const latestIdOf = ({ id, newId, current }: OperationTask): string | null =>
   current?.id === id ? null : (current?.id ?? newId);
 
 const position: Column<OperationTask> = {
@@ -68,7 +68,7 @@ const restartColumns: readonly Column<OperationTask>[] = [
   // A phone gives its first column the spare width, which "no longer recorded" needs.
   { name: 'Outcome', width: 156, hasTwoLines: true, cell: (task) => <RestartOutcome task={task} /> },
   taskColumn('Dead task', ({ id }) => id),
-  taskColumn('Restarted as', restartedAs, { width: 104 }),
+  taskColumn('Latest task', latestIdOf, { width: 104 }),
   queueColumn(),
   threadColumn({ hasOwnLineOnPhone: true }),
   nameColumn('Type', ({ type }) => type, { showsOnPhone: false }),

@@ -5,6 +5,9 @@ import { shortTypeOf } from '../../features/errors/error-text.js';
 import { formatCounted } from '../../ui/format.js';
 import { firstOutcomes, presentOutcomeOf } from './task-outcomes.js';
 
+/** The service reads the errors of the tasks only on request. */
+const headers = { Prefer: 'return=representation' };
+
 const columns: CsvColumns<OperationTask> = {
   Thread: ({ threadId }) => threadId,
   Queue: ({ queue }) => queue,
@@ -27,7 +30,7 @@ export const exportRestart = (
   async function* read(signal: AbortSignal) {
     let count = 0;
     const pages = readWholeList(
-      (api, page, options) => api.operations.tasks(id, { outcome, ...page }, options),
+      (api, page, options) => api.operations.tasks(id, { outcome, ...page }, { ...options, headers }),
       signal,
     );
     for await (const tasks of pages) {

@@ -43,7 +43,7 @@ export class OperationsController {
   @Serves(routes.listOperationTasks)
   listTasks({ params, query, caller, headers, reads }: Call<typeof routes.listOperationTasks>) {
     // The wish is a header (RFC 7240), because older replicas refuse a query parameter that they do not know.
-    const wantsErrors = !/\breturn=minimal\b/i.test(String(headers['prefer'] ?? ''));
+    const wantsErrors = /\breturn=representation\b/i.test(String(headers['prefer'] ?? ''));
     return this.operations.listTasks(params.id, query, { caller, wantsErrors }, reads);
   }
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { operationTask, pageOf } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { eventually } from '@spool/test-bed/support/eventually.js';
 import { makeDead, setUpOperations, workOff } from '@spool/test-bed/support/operation-calls.js';
@@ -16,6 +17,12 @@ const error = {
 const original = {
   type: 'überweisung',
   error: { type: 'java.io.EOFException', headline: 'The bank hung up' },
+};
+
+const withErrors = async (id: string, filter = '') => {
+  const headers = { authorization: `Bearer ${spool.apiKey}`, prefer: 'return=representation' };
+  const response = await fetch(`${spool.url}/v1/operations/${id}/tasks?limit=200${filter}`, { headers });
+  return pageOf(operationTask).parse(await response.json()).items;
 };
 
 const take = async (queue: string, count: number) => {
@@ -40,8 +47,7 @@ const makeTransfers = async (count: number, configuration = {}) => {
 };
 
 const restart = async (queue: string) => (await operations.run({ action: 'restart', filter: { queue } })).id;
-const outcomesOf = async (id: string) =>
-  (await operations.allTasks(id)).map(({ current }) => current.outcome);
+const outcomesOf = async (id: string) => (await withErrors(id)).map(({ current }) => current.outcome);
 
 describe('The listed tasks of a restart', () => {
   it('follow a canary that died again and was restarted later, and keep its first outcome and error', async () => {
@@ -49,7 +55,7 @@ describe('The listed tasks of a restart', () => {
     const { id } = await operations.create({ action: 'restart', filter: { queue }, canaryPerGroup: 1 });
     const [newId] = await kill(queue, 1);
     await operations.untilState(id, 'paused');
-    expect(await operations.allTasks(id)).toMatchObject([
+    expect(await withErrors(id)).toMatchObject([
       { ...original, current: { outcome: 'dead', id: newId } },
       { ...original, current: { outcome: 'pending' } },
     ]);
@@ -60,7 +66,7 @@ describe('The listed tasks of a restart', () => {
     await here.complete(again);
     await here.complete(await take(queue, 1));
     expect(await outcomesOf(id)).toEqual(['completed', 'completed']);
-    expect((await operations.tasks(id, '?outcome=failed_again')).items).toMatchObject([
+    expect(await withErrors(id, '&outcome=failed_again')).toMatchObject([
       { ...original, outcome: 'failed_again', newId, current: { outcome: 'completed', id: again[0].id } },
     ]);
   });
@@ -68,7 +74,7 @@ describe('The listed tasks of a restart', () => {
   it('say that a task was deleted or cancelled only if it cannot have completed', async () => {
     const { queue } = await makeTransfers(6, { retention: { completedMs: 0 } });
     const id = await restart(queue);
-    const newIds = (await operations.allTasks(id)).map(({ newId }) => newId);
+    const newIds = (await withErrors(id)).map(({ newId }) => newId);
     await here.delete([newIds[0]]);
     await operations.run({ action: 'cancel', filter: { ids: [newIds[1]] } });
     await kill(queue, 4);
@@ -77,7 +83,7 @@ describe('The listed tasks of a restart', () => {
     await operations.run({ action: 'restart', filter: { ids: [newIds[4]] } });
     await workOff(here, queue);
     const later = await operations.run({ action: 'restart', filter: { ids: [newIds[5]] } });
-    await here.delete([(await operations.allTasks(later.id))[0].newId]);
+    await here.delete([(await withErrors(later.id))[0].newId]);
     expect(await outcomesOf(id)).toEqual([
       'deleted',
       'cancelled',
@@ -98,7 +104,7 @@ describe('The listed tasks of a restart', () => {
     const { id } = await operations.create({ action: 'restart', filter: { queue }, canary: 1 });
     await operations.untilState(id, 'canary');
     await operations.undo(id);
-    const tasks = await operations.allTasks(id);
+    const tasks = await withErrors(id);
     expect(idsOf(tasks).toSorted()).toEqual(ids.toSorted());
     for (const task of tasks) expect(task.current).toEqual({ outcome: 'dead', id: task.id });
   });
@@ -108,9 +114,9 @@ describe('The listed tasks of a restart', () => {
     const id = await restart(queue);
     await here.restart({ ids: await kill(queue, 2) });
     await workOff(here, queue);
-    const [{ threadId }] = await operations.allTasks(id);
+    const [{ threadId }] = await withErrors(id);
     await operations.run({ action: 'erase', filter: { threadId } });
-    const [erased, kept] = await operations.allTasks(id);
+    const [erased, kept] = await withErrors(id);
     expect(erased).toMatchObject({ threadId: null, current: { outcome: 'unrecorded' } });
     expect([erased.type, erased.error]).toEqual([undefined, undefined]);
     expect(kept).toMatchObject({ ...original, current: { outcome: 'completed' } });
@@ -118,7 +124,7 @@ describe('The listed tasks of a restart', () => {
     await spool.call('PATCH', `/v1/queues/${queue}`, { retention: { completedMs: 1, deadMs: 1 } });
     const pruned = await eventually('the end of the retention', async () => {
       await spool.application.app.get(PruneFinished).run();
-      const [, task] = await operations.allTasks(id);
+      const [, task] = await withErrors(id);
       return task.type === undefined && task.current.outcome === 'unrecorded' ? task : null;
     });
     expect(pruned.error).toBeUndefined();
@@ -130,32 +136,28 @@ describe('The listed tasks of a restart', () => {
     for (let count = 0; count < 25; count += 1) await here.restart({ ids: await kill(queue, 1) });
     expect(await outcomesOf(id)).toEqual(['waiting']);
     await here.restart({ ids: await kill(queue, 1) });
-    expect(await operations.allTasks(id)).toMatchObject([{ current: { outcome: 'unchecked', id: null } }]);
+    expect(await withErrors(id)).toMatchObject([{ current: { outcome: 'unchecked', id: null } }]);
   });
 
   it('have the same fields in a retry of held threads, and none of them in another action', async () => {
     const { queue } = await makeTransfers(1, { onDeath: 'hold' });
     const { id } = await operations.run({ action: 'retry', filter: { queue } });
     const [newId] = await kill(queue, 1);
-    expect(await operations.allTasks(id)).toMatchObject([
-      { ...original, current: { outcome: 'dead', id: newId } },
-    ]);
-    const [deleted] = await operations.allTasks(
-      (await operations.run({ action: 'delete', filter: { queue } })).id,
-    );
+    expect(await withErrors(id)).toMatchObject([{ ...original, current: { outcome: 'dead', id: newId } }]);
+    const [deleted] = await withErrors((await operations.run({ action: 'delete', filter: { queue } })).id);
     expect(deleted).not.toHaveProperty('current');
   });
 
-  it('come without errors on request, and only to a caller who may read their queue', async () => {
+  it('come without errors by default, and only to a caller who may read their queue', async () => {
     const { queue } = await makeTransfers(1);
     const path = `/v1/operations/${await restart(queue)}/tasks`;
-    const headers = { authorization: `Bearer ${spool.apiKey}`, prefer: 'return=minimal' };
+    const headers = { authorization: `Bearer ${spool.apiKey}` };
     const { items } = await (await fetch(spool.url + path, { headers })).json();
     expect(items).toMatchObject([{ type: original.type, current: { outcome: 'waiting' } }]);
     expect(items[0]).not.toHaveProperty('error');
 
     const read = async (scope, queues) => (await callerForQueues(spool, queues, [scope]))('GET', path);
-    expect((await read('read', [queue])).body).toMatchObject({ items: [original] });
+    expect((await read('read', [queue])).body).toMatchObject({ items: [{ type: original.type }] });
     expect((await read('read', ['other'])).status).toBe(404);
     expect((await read('operate', [queue])).status).toBe(403);
   });

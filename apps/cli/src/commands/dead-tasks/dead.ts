@@ -48,6 +48,7 @@ import {
 } from '../operations/run-operation.js';
 import { warnOfSideEffects } from '../operations/side-effects.js';
 import { printResults, showTask } from '../tasks/tasks.js';
+import { withReason } from './with-reason.js';
 
 interface DeadFilterOptions {
   readonly queue?: readonly string[];
@@ -250,10 +251,6 @@ const numbersOfEdit = async (
   }
 };
 
-/** An operation accepts an empty reason, which a script may pass, but a call with ids does not. */
-const givenReason = ({ reason }: OperationOptions): string | undefined =>
-  reason === '' ? undefined : reason;
-
 const addRestart = (dead: Command): void => {
   const description = 'Enqueue dead tasks again: up to 1,000 by id, or all that match a filter';
   withVerifyOptions(withOperationOptions(subcommand(dead, 'restart [ids...]', description)))
@@ -305,8 +302,10 @@ const addRestart = (dead: Command): void => {
         warnOfPending(context, preview);
         warnOfEarlierDead(context, preview);
         warnOfSideEffects(context.output, preview);
-        const request = { ids: [...ids], scheduledAt, payload: edited, reason: givenReason(options) };
-        const { results } = await context.client.deadTasks.restart(request);
+        const request = { ids: [...ids], scheduledAt, payload: edited };
+        const { results } = await withReason(context, options.reason, (reason) =>
+          context.client.deadTasks.restart({ ...request, ...reason }),
+        );
         await printResults(context, results, 'restarted');
         await noteDeadOfErrors(context, preview);
       }),
@@ -338,7 +337,9 @@ const addDelete = (dead: Command): void => {
         options,
         typed,
       );
-      const { results } = await context.client.deadTasks.delete(ids, { reason: givenReason(options) });
+      const { results } = await withReason(context, options.reason, (reason) =>
+        context.client.deadTasks.delete(ids, reason),
+      );
       await printResults(context, results, 'deleted');
     }),
   );

@@ -81,8 +81,6 @@ const operationTaskColumns: readonly Column<OperationTask>[] = [
   { title: 'OUTCOME', value: ({ outcome, code }) => (code === null ? outcome : `${outcome}: ${code}`) },
   { title: 'NEW ID', value: ({ newId }) => newId, align: 'right' },
   { title: 'GROUP', value: ({ newGroup, group }) => newGroup ?? group },
-  { title: 'NOW', value: ({ current }) => current?.outcome },
-  { title: 'LATEST ID', value: ({ current }) => current?.id, align: 'right' },
 ];
 
 const repeatedFailureColumns: readonly Column<RepeatedFailure>[] = [
