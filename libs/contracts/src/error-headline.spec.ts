@@ -76,6 +76,13 @@ describe('The headline of an error', () => {
     expect(headlineOf(message)).toBe(message);
   });
 
+  it('keeps the number of a root cause that has no other message', () => {
+    const stack =
+      'Error: No label\n    at ship (/app/a.js:1:1)\nCaused by: HttpError: 401\n    at call (/app/b.js:2:1)';
+    expect(headlineOf('No label', stack)).toBe('401 · No label');
+    expect(headlineOf('42')).toBe('42');
+  });
+
   it.each([
     [
       'Refund for order 4711 failed: 402 {"error":{"message":"Insufficient funds"}}',

@@ -159,6 +159,8 @@ export const headlineOfTrace = (error: ReportedError, trace: ParsedTrace): strin
   const codes = [...trace.codes.keys()];
   const label =
     root.status ??
+    // A wrapper gives the reason for a root cause that has only a number, which must not get lost.
+    /^-?\d{1,10}$/.exec(root.reason)?.[0] ??
     outer.map((message) => statusIn(message.slice(0, endCharacters))).find((one) => one !== undefined) ??
     /^HTTP_?([3-5]\d\d)$/i.exec(error.type ?? '')?.[1] ??
     codes.find((code) => /^[45]\d\d$/.test(code)) ??

@@ -4,19 +4,12 @@ import { useRef } from 'react';
 /** The time of a double click in most systems. */
 const repeatMs = 500;
 
-let hasClickSent = false;
-
-// The first click can close a dialog or replace its button, so the second one may hit anything that has taken its place.
-document.addEventListener(
-  'click',
-  (event) => {
-    if (event.detail !== 2) hasClickSent = false;
-    if (!hasClickSent) return;
-    event.preventDefault();
-    event.stopPropagation();
-  },
-  { capture: true },
-);
+/** The first click can close a dialog or replace its button, so the second one may hit anything that has taken its place. */
+const ignoreSecondClick = (event: MouseEvent): void => {
+  if (event.detail !== 2) return;
+  event.preventDefault();
+  event.stopPropagation();
+};
 
 interface SentCall {
   readonly text: string | undefined;
@@ -38,7 +31,7 @@ export const useSendOnce = () => {
         return;
     }
     latest.current = call;
-    hasClickSent = true;
+    document.addEventListener('click', ignoreSecondClick, { capture: true, once: true });
     void send().then((isDone) => (call.state = isDone ? 'done' : 'failed'));
   };
 };

@@ -48,7 +48,7 @@ describe('names that are shown together', () => {
       [`${'x'.repeat(30)}1`, `${'x'.repeat(30)}2`],
       [`xxxx…${'x'.repeat(14)}1`, `xxxx…${'x'.repeat(14)}2`],
     ],
-    ['emoji', ['😀'.repeat(20)], [`…${'😀'.repeat(9)}`]],
+    ['emoji', ['😀'.repeat(20)], [`${'😀'.repeat(9)}…`]],
     ['separators alone', ['.'.repeat(30)], ['…']],
   ])('keep what tells them apart: %s', (_, names, expected) => {
     expect(shorten(names)).toEqual(expected);
