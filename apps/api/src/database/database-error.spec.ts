@@ -211,6 +211,10 @@ describe('isDatabaseDown', () => {
     expect(isDatabaseDown(new SpoolError('conflict', 'No.'))).toBe(false);
     expect(isDatabaseDown('text')).toBe(false);
   });
+
+  it.each([1, 3, 1004])('is false for error %i of the tmpdir, so that a batch is split', (number) => {
+    expect(isDatabaseDown(unavailable('Try again.', aServerError(number)))).toBe(false);
+  });
 });
 
 describe('An error that OceanBase retries itself', () => {

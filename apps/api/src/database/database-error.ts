@@ -113,8 +113,10 @@ const refusals: readonly (readonly [reason: string, numbers: readonly number[]])
 const refusedConnections = refusals.flatMap(([, numbers]) => numbers);
 /** The server is read-only, perhaps after a failover. 1290 has other causes too: see `isOtherOption`. */
 const readOnlyServers = [1036, 1223, 1290, 1792, 1836, 1874, 1881, refusedByGroup];
-/** The server could not write, usually because a disk is full. 1, 3 and 1004 come from the files in its `tmpdir`. */
-const failedWrites = [1, 3, 1004, 1005, 1021, 1026, 1030, 1114, 1180, 1598, 1878, 3019, 3675];
+/** The server could not write a file in its `tmpdir`, which only a large transaction or a large sort needs. */
+const failedTemporaryFiles = [1, 3, 1004];
+/** The server could not write, usually because a disk is full. */
+const failedWrites = [...failedTemporaryFiles, 1005, 1021, 1026, 1030, 1114, 1180, 1598, 1878, 3019, 3675];
 
 const all = <Key>(keys: readonly Key[], kind: DatabaseErrorKind) => keys.map((key) => [key, kind] as const);
 
@@ -372,9 +374,15 @@ export const isConnectionLost = (error: unknown): boolean => {
 export const keepsWritesFromWorking = (kind: DatabaseErrorKind): boolean =>
   kind === 'refused' || kind === 'read-only' || kind === 'cannot-write';
 
+/** Whether an error, or any of its causes, shows that the database refused work that it may take in smaller parts. */
+export const mayBeTooLarge = (error: unknown): boolean =>
+  error instanceof CommitRefused ||
+  failedTemporaryFiles.some((number) => number === errorNumberOf(error)) ||
+  (error instanceof Error && mayBeTooLarge(error.cause));
+
 /** Whether an error, or any of its causes, shows that the database is unreachable or cannot write. */
 export const isDatabaseDown = (error: unknown): boolean => {
-  if (error instanceof CommitRefused) return false;
+  if (mayBeTooLarge(error)) return false;
   if (error instanceof DatabaseUnavailable || isConnectionLost(error)) return true;
   if (error instanceof CommitsStalled || errorKindOf(error) === 'cannot-write') return true;
   return error instanceof Error && error.cause !== undefined && isDatabaseDown(error.cause);

@@ -5,7 +5,7 @@ import { longWaitMs } from '@spool/thread-engine';
 import { LeaseGrace } from '../../core/lease-grace.js';
 import type { ProblemFactsSource, ThreadFacts } from '../../core/problem-facts-source.js';
 import { QueueStatsRecorder } from '../../core/statistics/stats-recorder.js';
-import { isDatabaseDown, stallCauses } from '../../database/database-error.js';
+import { isDatabaseDown, mayBeTooLarge, stallCauses } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { WriteRefusal } from '../../database/server-gate.js';
 import { findOldestTransaction } from '../../database/server/open-transactions.js';
@@ -201,7 +201,7 @@ export class ProblemsService {
     });
     const withFacts = this.findInQueues(query, caller).catch((error: unknown) => {
       const hasCause = this.takesNoWrites || this.database.failingSinceMs !== null;
-      if (hasCause && isDatabaseDown(error)) return noProblemsRead();
+      if (hasCause && (isDatabaseDown(error) || mayBeTooLarge(error))) return noProblemsRead();
       throw error;
     });
     const found = await Promise.race([withFacts, withoutFacts]).finally(() => clearInterval(timer));

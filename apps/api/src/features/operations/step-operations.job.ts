@@ -6,7 +6,7 @@ import type { Job } from '../../scheduler/job-scheduler.js';
 import { ErrorGroupFolding } from '../../core/error-groups.js';
 import { Notifier } from '../../core/transaction/notifier.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
-import { CommitRefused, isDatabaseDown } from '../../database/database-error.js';
+import { isDatabaseDown, mayBeTooLarge } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { SpoolError } from '../../shared/spool-error.js';
@@ -84,8 +84,8 @@ export class OperationStepper {
         stepOperation(transaction, id, most),
       );
     } catch (error) {
-      if (error instanceof CommitRefused && most > 1) return await this.step(id, Math.ceil(most / 2));
-      if (error instanceof CommitRefused || isDatabaseDown(error)) throw error;
+      if (mayBeTooLarge(error) && most > 1) return await this.step(id, Math.ceil(most / 2));
+      if (mayBeTooLarge(error) || isDatabaseDown(error)) throw error;
       // The step waited too long for locks held by other transactions. A later run of the job repeats the step.
       if (error instanceof SpoolError) return 'idle';
       if (most > 1) return await this.step(id, Math.ceil(most / 2));

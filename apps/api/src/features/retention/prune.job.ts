@@ -5,7 +5,7 @@ import { takeTurns, type Turn } from '../../scheduler/turns.js';
 import { Notifier } from '../../core/transaction/notifier.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
-import { CommitRefused } from '../../database/database-error.js';
+import { mayBeTooLarge } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { pruneCommitMarkers, pruneJustOldMarkers } from '../../database/server/commit-markers.js';
 import { idsOf } from '../../shared/collections.js';
@@ -124,7 +124,7 @@ export class PruneFinished implements Job {
         return pruned === limit;
       } catch (error) {
         // Large payloads, results and errors can take a transaction over the limit of a replication group.
-        if (!(error instanceof CommitRefused) || limit === 1) throw error;
+        if (!mayBeTooLarge(error) || limit === 1) throw error;
         run.limit = Math.ceil(limit / 2);
         return true;
       }

@@ -103,6 +103,15 @@ describe('A database that cannot store a write', () => {
     await failInserts('tasks', 3);
     expect(await enqueue()).toMatchObject({ status: 503, body: { detail: full } });
   });
+
+  it('stores small tasks beside large ones that do not fit into the tmpdir', async () => {
+    await failInserts('tasks', 3, 'NEW.payload_bytes > 1000');
+    const payloads = Array.from({ length: 40 }, (_, index) => (index % 4 === 3 ? 'x'.repeat(2_000) : 'x'));
+    const responses = await Promise.all(
+      payloads.map((payload) => spool.call('POST', `/v1/queues/${queue}/tasks`, { payload })),
+    );
+    expect(responses.map(({ status }) => status)).toEqual(payloads.map((text) => (text === 'x' ? 201 : 503)));
+  });
 });
 
 it('names the limit of a group, and no read-only server, if a writable server refuses a commit', async () => {
