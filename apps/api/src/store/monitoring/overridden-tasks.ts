@@ -20,6 +20,7 @@ import {
   estimateRestricted,
   fillsRoom,
   leastSkipped,
+  type MainLane,
   readMainLane,
   readOfOtherTypes,
   type ReadyGroup,
@@ -121,14 +122,15 @@ const countRestricted = async (
   sql: Sql,
   queueId: number,
   restricted: Restricted,
-  { ready, inMainLane }: { readonly ready: number; readonly inMainLane: readonly ReadyGroup[] },
+  { ready, main }: { readonly ready: number; readonly main: MainLane },
 ) => {
+  const { restricted: inMainLane, endsInBacklog } = main;
   const [parked] = await sql.rows<Pick<GroupRow, 'tasks'>>(countRestrictedParked, [
     queueId,
     ...restricted.values,
   ]);
   const seen = countOf(inMainLane) + Number(parked?.tasks ?? 0);
-  if (seen < leastSkipped) return { count: seen, isEstimate: false };
+  if (seen < leastSkipped && !endsInBacklog) return { count: seen, isEstimate: false };
   // The unread tasks of a limited key may well have room, unless the key is known to have a backlog.
   const byKey = groupBy(inMainLane, keyOf);
   const withBacklog = [...restricted.keys].filter(
@@ -139,7 +141,7 @@ const countRestricted = async (
   const ofOtherKeys = countOf(inMainLane.filter((group) => !keys.has(keyOf(group))));
   if (keys.size === 0) return { count: ofOtherKeys, isEstimate: false };
   const { count, isEstimate } = await estimateRestricted(sql, queueId, ready, keys);
-  return { count: Math.max(leastSkipped, count + ofOtherKeys), isEstimate };
+  return { count: Math.max(Math.min(seen, leastSkipped), count + ofOtherKeys), isEstimate };
 };
 
 /**
@@ -165,7 +167,7 @@ const readSplit = async (sql: Sql, queue: QueueRecord, ready: number) => {
   const hasAllOthers = main.hasAllOthers && countOf(parked) < most.atFront;
   const { count, isEstimate } = hasAllOthers
     ? { count: ready, isEstimate: false }
-    : await countRestricted(sql, queue.id, restricted, { ready, inMainLane: main.restricted });
+    : await countRestricted(sql, queue.id, restricted, { ready, main });
   // Only keys that are limited and not paused have a usage.
   const usages = await readKeyUsages(sql, queue, [...sinceMsByKey.keys()]);
   return {

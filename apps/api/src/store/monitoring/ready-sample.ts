@@ -29,6 +29,8 @@ const sampleStep = 250;
 const notDueStep = 3;
 /** Fewer tasks of restricted keys than this are counted one by one, so that a small number stays exact. */
 export const leastSkipped = 1_000;
+/** A page is part of a backlog if restricted keys have this share of it. */
+const backlogShare = 0.2;
 
 const most = {
   /** The rows of each priority's first page. The priorities share the rows of a later page. */
@@ -37,7 +39,7 @@ const most = {
   pages: 100,
   /** The tasks without a restriction. */
   others: 2_000,
-  /** The rows that are read to find the first task of each paused key. Later pages skip every paused key. */
+  /** The rows that are read to find the first tasks of each key. Later pages skip every paused or full key. */
   searchingRows: 5_000,
   /** The tasks of one priority, whether they are read or skipped. */
   covered: 1_000_000,
@@ -112,6 +114,8 @@ export interface MainLane {
   readonly restricted: ReadyGroup[];
   readonly others: ReadyGroup[];
   hasAllOthers: boolean;
+  /** Whether the read stopped among the tasks of restricted keys, so that more of them probably follow. */
+  readonly endsInBacklog: boolean;
 }
 
 /** How far the read of one priority has come. */
@@ -120,6 +124,8 @@ interface Scan {
   at: Date;
   id: bigint;
   covered: number;
+  /** The share of restricted keys in the rows of the last page. */
+  restrictedShare: number;
   /** How many tasks of each key the read has met. */
   readonly counts: Map<string, number>;
 }
@@ -130,9 +136,13 @@ export const fillsRoom = ({ largestRoom }: RestrictedKey, tasks: number): boolea
 
 /** The keys that a priority's next page skips, after `rows` tasks of restricted keys have been read. */
 const skippedBy = ({ counts }: Scan, rows: number, restricted: Restricted): Skipped => {
-  const known = [...(rows < leastSkipped ? [] : restricted.keys)].filter(([key, one]) =>
-    one.isPause ? counts.has(key) || rows >= most.searchingRows : fillsRoom(one, counts.get(key) ?? 0),
-  );
+  const hasSearched = rows >= most.searchingRows;
+  const known = [...(rows < leastSkipped ? [] : restricted.keys)].filter(([key, one]) => {
+    const tasks = counts.get(key) ?? 0;
+    return one.isPause
+      ? tasks > 0 || hasSearched
+      : fillsRoom(one, tasks) || (hasSearched && tasks > one.largestRoom);
+  });
   return skippedOf(
     known.map(([key]) => key),
     restricted,
@@ -141,7 +151,7 @@ const skippedBy = ({ counts }: Scan, rows: number, restricted: Restricted): Skip
 
 /** Reads a queue's main lane in pages. Each page skips the backlogs that the earlier pages have met. */
 export const readMainLane = async (sql: Sql, queueId: number, restricted: Restricted): Promise<MainLane> => {
-  const found: MainLane = { restricted: [], others: [], hasAllOthers: true };
+  const found: MainLane = { restricted: [], others: [], hasAllOthers: true, endsInBacklog: false };
   /** Returns whether the read goes on after this page. */
   const readPage = async (scan: Scan, limit: number): Promise<boolean> => {
     const { priority, at, id, counts } = scan;
@@ -162,6 +172,8 @@ export const readMainLane = async (sql: Sql, queueId: number, restricted: Restri
       counts.set(key, (counts.get(key) ?? 0) + group.tasks);
       Object.assign(scan, { at: row.ready_at, id: BigInt(row.id), covered: scan.covered + group.tasks });
     }
+    scan.restrictedShare =
+      rows.filter((row) => restricted.keys.has(textOrNull(row.limit_key) ?? '')).length / limit;
     if (rows.length === limit && scan.covered >= most.covered) found.hasAllOthers = false;
     return rows.length === limit && scan.covered < most.covered;
   };
@@ -170,6 +182,7 @@ export const readMainLane = async (sql: Sql, queueId: number, restricted: Restri
     at: new Date(0),
     id: 0n,
     covered: 0,
+    restrictedShare: 0,
     counts: new Map(),
   }));
   for (let page = 0; open.length > 0 && page < most.pages && found.others.length < most.others; page += 1) {
@@ -177,7 +190,11 @@ export const readMainLane = async (sql: Sql, queueId: number, restricted: Restri
     const goesOn = await Promise.all(open.map((scan) => readPage(scan, limit)));
     open = open.filter((_, index) => goesOn[index]);
   }
-  return { ...found, hasAllOthers: found.hasAllOthers && open.length === 0 };
+  return {
+    ...found,
+    hasAllOthers: found.hasAllOthers && open.length === 0,
+    endsInBacklog: open.some(({ restrictedShare }) => restrictedShare >= backlogShare),
+  };
 };
 
 /**

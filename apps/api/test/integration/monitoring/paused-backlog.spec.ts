@@ -131,6 +131,34 @@ describe('Monitoring reads few rows of a backlog, and finds the tasks behind it,
     expect(Math.abs(wait.numbers.backlog - 4_010)).toBeLessThan(500);
   });
 
+  it.each([
+    { key: "IF(n % 5 < 3, 'a', 'c')", tasks: 20_000, others: 2_000, priority: '8' },
+    { key: "'a'", tasks: backlog, others: 2_700, priority: '1 + n % 3' },
+  ])(
+    'and estimates the backlog beside $others tasks of other priorities',
+    async ({ key, tasks, others, priority }) => {
+      const { add, change } = await setUpQueue({ hasWorker: false });
+      await add(tasks, key);
+      await add(others, "'c'", { priority });
+      await change('pause', 'a');
+      const [{ overridden }] = (await database().read((sql) => readInstallationNumbers(sql))).queues.slice(
+        -1,
+      );
+      expect(overridden.isEstimate).toBe(true);
+      expect(Math.abs(overridden.count - backlog)).toBeLessThan(500);
+    },
+  );
+
+  it('if 300 limited keys each have a short backlog', async () => {
+    const { queue, add, change } = await setUpQueue();
+    await add(24_000, "CONCAT('k', n % 300)");
+    await add(10, "'b'", refunds);
+    for (let key = 0; key < 300; key += 1) await change('set-limits', `k${key}`, { maxInProgress: 2 });
+    await expectRefundsNamed(queue);
+    const [{ overridden }] = (await database().read((sql) => readInstallationNumbers(sql))).queues.slice(-1);
+    expect(overridden).toMatchObject({ count: 24_000 - 600, isEstimate: false });
+  });
+
   it('and counts a small paused backlog exactly among many other tasks', async () => {
     const { add, change } = await setUpQueue();
     await add(5_000, "IF(n < 600 AND n % 2 = 0, 'a', 'b')");
