@@ -26,11 +26,11 @@ describe('The headline of an error', () => {
         '22001 · Value too long for column "REFERENCE CHARACTER VARYING(20)": "\'PO-2025-000481/warehouse-north\' (30)"',
       'hibernate-optimistic-lock':
         'Row was updated or deleted by another transaction (or unsaved-value mapping was incorrect): [com.example.billing.Invoice#1]',
-      'requests-429': '429 · Too Many Requests',
+      'requests-429': '429 · Too Many Requests — 127.0.0.1',
       'requests-refused': '[Errno 111] Connection refused',
       'requests-timeout':
         "Read timed out. (read timeout=1) — HTTPConnectionPool(host='127.0.0.1', port=42799)",
-      'httpx-504': '504 · Gateway Timeout',
+      'httpx-504': '504 · Gateway Timeout — 127.0.0.1',
       'httpx-refused': '[Errno 111] Connection refused',
       'sqlalchemy-unique': 'UNIQUE constraint failed: labels.tracking_number',
       'sqlalchemy-no-column': 'no such column: printed_at',
@@ -67,6 +67,11 @@ describe('The headline of an error', () => {
     'Could not deliver webhook {"id":7,"message":"Hello Anna"}',
     'Could not sync order 412 {"id":412,"title":"Blue shoes"}',
     'Unknown series in rate(orders[5m])',
+    'Unexpected token \'<\', "<!DOCTYPE "... is not valid JSON',
+    'Unexpected token \'<\', "<?xml vers"... is not valid JSON',
+    'Element <body> is missing from the template invoice.html',
+    'Expected <title> element in feed but found none',
+    'Failed to send email {"to":"ann","body":"Thank you for your order"}',
     'Validation failed: email is required',
     'The mailbox is full, so this was dropped: {"to":"ann","message":"Hello Ann, here is your code"}',
     'Your card was declined. Ask the customer for another one, which must not be a prepaid card.',
@@ -90,6 +95,12 @@ describe('The headline of an error', () => {
     ],
     ['Request failed (503): {"message":"Down"}', '503 · Down'],
     ['503 {"message":"Down"}', '503 · Down'],
+    ['Failed to create invoice: {"message":"The customer is archived"}', 'The customer is archived'],
+    [
+      '401 Client Error: Unauthorized for url: https://app:s3cret@api.bank.example/v1/charges?key=1',
+      '401 · Unauthorized — api.bank.example',
+    ],
+    ['Invalid JSON response: <html><head><title>Sign in</title></head></html>', 'Invalid JSON response'],
     ['Slack API error 429: {"error":"ratelimited"}', '429 · ratelimited — Slack API error'],
     ['[31m"weight" must be at most 31.5[0m', '"weight" must be at most 31.5'],
   ])('keeps the status and the words of an application that throws %s', (message, expected) => {

@@ -58,13 +58,22 @@ const proseOf = (text: string): string => withLineBreaks(endsOf(text, endCharact
 /** The usual way to throw after a failed call is `${what} failed: ${status} ${body}`. An order's number has no such label. */
 const statusBeforeBody = /(?:^|[:(-] ?|\b(?:error|failed|with|got) )([45]\d\d)[):, -]{0,4}["'[]{0,2}$/i;
 const errorMember = /(?:errors?|fault|exception|code|details?)\\?["']? ?(?::|=>)/i;
-const callWords = /\b(?:failed|error|response|responded|answered|returned|said)\b/i;
+const callWords = /\b(?:failed(?! to [^:]*$)|error|response|responded|answered|returned|said)\b/i;
 
-/** Whether an object without a status is data that the message quotes, such as a payload, and not a response. */
+/** A shorter text with a tag but without an end tag only mentions the tag. */
+const shortestCutPage = 300;
+
+const bodyStartIn = (text: string): number => {
+  const at = text.slice(0, longestPreface).search(bodyStart);
+  const isMention = text[at] === '<' && text.length - at < shortestCutPage && !text.includes('</', at);
+  return isMention && at > 0 ? -1 : at;
+};
+
+/** Whether a body without a status is data that the message quotes, such as a payload, and not a response. */
 const isData = (before: string, body: string): boolean => {
-  if (!body.startsWith('{') || !hasWords(before)) return false;
+  if (!hasWords(before)) return false;
   if (before.split(/: |\n/, 20).some((clause) => reasonWord.test(clause) && !isVague(clause))) return true;
-  return !callWords.test(before) && !errorMember.test(body.slice(0, endCharacters));
+  return body.startsWith('{') && !callWords.test(before) && !errorMember.test(body.slice(0, endCharacters));
 };
 
 /** The application's own few words before a body say which call failed. */
@@ -81,7 +90,7 @@ const findIn = (message: string, depth = 1): Finding => {
   const plain = colourReset.test(own) ? own.replaceAll(colourCode, '') : own;
   // A page needs no line breaks, because `<EOL>` is dropped with its tags.
   const text = /[{[]<EOL>/.test(plain.slice(0, longestPreface)) ? withLineBreaks(plain) : plain;
-  const bodyAt = text.slice(0, longestPreface).search(bodyStart);
+  const bodyAt = bodyStartIn(text);
   const before = proseOf(bodyAt < 0 ? text : text.slice(0, bodyAt));
   if (bodyAt < 0) return { status: statusIn(before), reason: reasonInText(before) };
   const status = statusIn(before) ?? statusBeforeBody.exec(before)?.[1];
@@ -91,7 +100,9 @@ const findIn = (message: string, depth = 1): Finding => {
     const isPage = text[bodyAt] === '<';
     return {
       status,
-      reason: isPage ? reasonInText(before) || 'A page without a title' : reasonInText(proseOf(text)),
+      reason: isPage
+        ? reasonInText(before).replace(/:$/, '') || 'A page without a title'
+        : reasonInText(proseOf(text)),
     };
   }
   const inner = depth > 0 ? findIn(quoted, depth - 1) : { status: undefined, reason: oneLine(quoted) };
@@ -151,11 +162,21 @@ const reasonOf = (root: Finding, outer: readonly string[], chain: CauseChain): s
   return [withoutPackage(mute), wrappers[0]?.reason ?? ''].filter((part) => part !== '').join(' — ');
 };
 
+const calledHost = /\bfor url:? '?https?:\/\/(?:[^\s/]{1,200}@)?([\w.-]{1,100})(?![^\s/]{0,200}@)/;
+
+/** The standard text of a status gives no reason, so the host is what tells such errors apart. */
+const withHost = (reason: string, message: string): string => {
+  const host = onlyStatusPhrase.test(reason)
+    ? calledHost.exec(message.slice(0, endCharacters))?.[1]
+    : undefined;
+  return host === undefined ? reason : `${reason} — ${host}`;
+};
+
 /** {@link errorHeadline} for a caller that has parsed the stack trace already. */
 export const headlineOfTrace = (error: ReportedError, trace: ParsedTrace): string => {
   const [innermost = '', ...outer] = messagesOf(error, trace);
   const root = findIn(innermost);
-  const reason = reasonOf(root, outer, trace.chains[0]);
+  const reason = withHost(reasonOf(root, outer, trace.chains[0]), innermost);
   const codes = [...trace.codes.keys()];
   const label =
     root.status ??
