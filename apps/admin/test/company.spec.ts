@@ -123,6 +123,17 @@ describe('names that differ do not read the same, and show an ellipsis where the
   });
 });
 
+describe('a window that is too narrow for all columns', () => {
+  it.each(['/queues', '/operations', '/dlq'])('keeps room for the names of queues in %s', async (path) => {
+    const page = await stage.open(path);
+    for (const width of [960, 1093]) {
+      await showAt(page, { ...desk, width });
+      const header = await page.getByRole('columnheader', { name: /^Queues?$/ }).boundingBox();
+      expect(header?.width).toBeGreaterThanOrEqual(120);
+    }
+  });
+});
+
 describe('a page without barriers in light and in dark, on a desk and on a phone', () => {
   it.each([
     ['/queues', 'keys paused'],

@@ -109,6 +109,22 @@ describe('a dead task', () => {
     await expectCount(rows.filter({ hasText: 'Deadlock on row' }), 1);
   });
 
+  it('does not point to the header for the same status at another address', async () => {
+    const refused = (path: string) => ({
+      type: 'HTTPError',
+      message: `404 Client Error: Not Found for url: https://crm.example.com/contacts/${path}`,
+    });
+    const { queue } = await die(refused('17'));
+    await die(refused('23'), queue);
+    const page = await stage.open(`/dlq?queue=${queue}`);
+
+    await page.getByRole('link', { name: /^404 · Not Found — crm.example.com/ }).click();
+
+    const rows = rowsOf(page, 'Dead tasks');
+    await expectCount(rows.filter({ hasText: 'The error above' }), 1);
+    await expectCount(rows.getByTitle(/contacts\/\d\d$/), 1);
+  });
+
   it('takes the focus into its panel, and returns it to its row', async () => {
     const { queue, id } = await die();
     await die(undefined, queue);

@@ -39,9 +39,10 @@ const CauseLines = ({ cause }: { readonly cause: Cause }) => {
   const headline = cause.headline || type;
   const where = functionsOf(cause) || (cause.place ?? '');
   const origin = [headline === type ? '' : type, where && `in ${where}`].filter(Boolean).join(' ');
+  const title = [...new Set([headline, errorSummary(cause.message)])].join('\n').trim();
   return (
     <>
-      <IsolatedText className="error-headline" title={headline} text={headline} />{' '}
+      <IsolatedText className="error-headline" title={title} text={headline} />{' '}
       {origin !== '' && (
         <IsolatedText
           className="error-origin faint"

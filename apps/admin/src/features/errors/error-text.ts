@@ -20,6 +20,10 @@ export interface ListedError {
 export const shownHeadline = ({ error, rootCause, headline }: ListedError): string =>
   headline ?? errorHeadline(error.stack === undefined ? (rootCause ?? error) : error);
 
+/** A text to compare errors by. A headline leaves out parts of the message, and a list has only the message's beginning. */
+export const comparedTextOf = (listed: ListedError): string =>
+  `${shownHeadline(listed)}\n${(listed.rootCause ?? listed.error).message}`;
+
 /** A class without its package and its outer classes, such as `ServiceUnavailable`. */
 export const shortTypeOf = (type: string): string => withoutPackage(type).replace(/^.*\$(?=[A-Z])/, '');
 

@@ -5,13 +5,13 @@ import { useMemo } from 'react';
 import { queueColumn, ThreadLink } from '../../features/addresses/links.js';
 import { InQueue } from '../../features/addresses/queue-name.js';
 import { ErrorAbove, ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
-import { shortTypeOf, shownHeadline } from '../../features/errors/error-text.js';
+import { comparedTextOf, shortTypeOf, shownHeadline } from '../../features/errors/error-text.js';
 import { describeWaiting, EndHoldAction, threadOf } from '../../features/task-actions/death-hold.js';
 import { RestartRowButton } from '../../features/task-actions/task-restart.js';
 import { formatCount, formatRoughDuration } from '../../ui/format.js';
 import { actionsColumn, ageColumn, type Column } from '../../ui/tables/columns.js';
 import { Name } from '../../ui/text/name.js';
-import { IsolatedText } from '../../ui/text/text.js';
+import { Dash, IsolatedText } from '../../ui/text/text.js';
 import { useNow } from '../../ui/time/time.js';
 
 const OpenLink = ({ id }: { readonly id: string }) => (
@@ -49,11 +49,26 @@ const Mark = ({ icon: MarkIcon, label, title, count }: MarkProps) => (
   </span>
 );
 
-/** Whose task it is, and which step. */
-const TaskCell = ({ task: { threadId, queue, type, holds, restartedFrom } }: { readonly task: DeadTask }) => (
+/** Whose task it is, and which step. A phone has no column of ids, so the id there names a task without a thread. */
+const TaskCell = ({
+  task: { id, threadId, queue, type, holds, restartedFrom },
+}: {
+  readonly task: DeadTask;
+}) => (
   <>
     <span className="phrase">
-      <ThreadLink threadId={threadId} queue={queue} />
+      {threadId === null ? (
+        <>
+          <span className="cell-not-on-phone">
+            <Dash />
+          </span>
+          <span className="only-on-phone">
+            Task <OpenLink id={id} />
+          </span>
+        </>
+      ) : (
+        <ThreadLink threadId={threadId} queue={queue} />
+      )}
       {holds !== undefined && (
         <Mark
           icon={IconLock}
@@ -80,16 +95,17 @@ const TaskCell = ({ task: { threadId, queue, type, holds, restartedFrom } }: { r
 
 interface ErrorCellProps {
   readonly task: DeadTask;
-  readonly headlineAbove: string | undefined;
+  readonly errorAbove: string | undefined;
 }
 
 /** In a table that is too narrow for the column of queues, the queue takes the place of the function. */
-const ErrorCell = ({ task: { error, rootCause, headline, queue }, headlineAbove }: ErrorCellProps) => {
+const ErrorCell = ({ task: { error, rootCause, headline, queue }, errorAbove }: ErrorCellProps) => {
   const shown = shownHeadline({ error, rootCause, headline });
-  const type = shown === '' || shown === headlineAbove ? '' : shortTypeOf((rootCause ?? error).type ?? '');
+  const isAbove = comparedTextOf({ error, rootCause, headline }) === errorAbove;
+  const type = shown === '' || isAbove ? '' : shortTypeOf((rootCause ?? error).type ?? '');
   return (
     <div className="dead-error">
-      {shown === headlineAbove ? (
+      {isAbove ? (
         <ErrorAbove />
       ) : (
         <ErrorCause compact error={error} rootCause={rootCause} headline={headline} />
@@ -101,7 +117,7 @@ const ErrorCell = ({ task: { error, rootCause, headline, queue }, headlineAbove 
   );
 };
 
-const factsOf = (headlineAbove: string | undefined): readonly Column<DeadTask>[] => [
+const factsOf = (errorAbove: string | undefined): readonly Column<DeadTask>[] => [
   {
     name: 'Task',
     width: 56,
@@ -117,7 +133,7 @@ const factsOf = (headlineAbove: string | undefined): readonly Column<DeadTask>[]
     hasTwoLines: true,
     cell: (task) => <TaskCell task={task} />,
   },
-  errorColumnOf((task) => <ErrorCell task={task} headlineAbove={headlineAbove} />, { hasTwoLines: true }),
+  errorColumnOf((task) => <ErrorCell task={task} errorAbove={errorAbove} />, { hasTwoLines: true }),
   queueColumn(),
   ageColumn('Died', ({ diedAt }) => diedAt, { showsOnPhone: false }),
   { name: 'Attempts', width: 68, align: 'end', showsOnPhone: false, cell: ({ attempt }) => attempt },
@@ -143,16 +159,13 @@ const drop = actionsColumn<DeadTask>(
 );
 
 /**
- * The columns of dead tasks. Drop takes room only when one of them holds its thread. A row does not repeat the headline
- * that the header of its error shows.
+ * The columns of dead tasks. Drop takes room only when one of them holds its thread. A row does not repeat the error
+ * that the header shows, of which `errorAbove` is the {@link comparedTextOf}.
  */
 export const useDeadTaskColumns = (
   tasks: readonly DeadTask[],
-  headlineAbove: string | undefined,
+  errorAbove: string | undefined,
 ): readonly Column<DeadTask>[] => {
   const hasDrop = tasks.some(({ holds }) => holds !== undefined);
-  return useMemo(
-    () => [...factsOf(headlineAbove), ...(hasDrop ? [drop] : []), restart],
-    [hasDrop, headlineAbove],
-  );
+  return useMemo(() => [...factsOf(errorAbove), ...(hasDrop ? [drop] : []), restart], [hasDrop, errorAbove]);
 };

@@ -11,6 +11,8 @@ const cellPadding = 12;
 const characterWidth = 7.5;
 
 const textWidth = 200;
+/** A table that has less room for a column scrolls sideways, except on a phone. */
+const minFlexibleWidth = 120;
 /** A column of short names leaves some room for longer ones that arrive later. */
 const minNameWidth = 104;
 /** One very long name must not take the room of the other columns. */
@@ -65,7 +67,8 @@ const templateOf = (tracks: readonly Track[], first: readonly number[], isPhone:
     const { width, idsWidth, wishedWidth, share, hasButtons } = track;
     if (width === null) {
       const least = `min(${wishedWidth}px, (100% - ${fixed}px) * ${(share / shares).toFixed(3)})`;
-      return `minmax(max(${idsWidth}px, ${least}), ${wishedWidth}fr)`;
+      const minWidth = Math.max(idsWidth, isPhone ? 0 : Math.min(wishedWidth, minFlexibleWidth));
+      return `minmax(max(${minWidth}px, ${least}), ${wishedWidth}fr)`;
     }
     if (!isPhone || hasButtons) return `${fixedWidth(track)}px`;
     // A line of its own spans the other columns, so these must fill the row.
