@@ -72,7 +72,7 @@ describe('The command line: the DLQ and operations', () => {
   });
 
   it('records the reason of a restart and of a deletion by ids, and shows an edit', async () => {
-    const [first = '', second = '', third = ''] = await makeDead('reasons', 3);
+    const [first = '', second = '', third = '', fourth = ''] = await makeDead('reasons', 4);
     const edited = ['dead', 'restart', first, '--payload', '{"new":1}', '--reason', 'Wrong\nIBAN'];
     const { results } = await cli.json<{ results: RestartResult[] }>(...edited);
     expect((await cli.run(['tasks', 'show', results[0]?.newId ?? ''])).stdout).toMatch(
@@ -80,8 +80,10 @@ describe('The command line: the DLQ and operations', () => {
     );
     await cli.json('dead', 'delete', second, '--yes', '--reason', 'A duplicate');
     await cli.json('dead', 'delete', third, '--yes', '--reason', '');
-    const { items } = await tasks.read(pageOf(auditEntry), '/v1/activity?queue=reasons&limit=3');
-    expect(items.map(({ reason }) => reason)).toEqual([null, 'A duplicate', 'Wrong\nIBAN']);
+    const long = await cli.run(['dead', 'delete', fourth, '--yes', '--reason', 'x'.repeat(501)]);
+    expect(long.stderr).toContain('Only the first 500 characters');
+    const { items } = await tasks.read(pageOf(auditEntry), '/v1/activity?queue=reasons&limit=4');
+    expect(items.map(({ reason }) => reason)).toEqual(['x'.repeat(500), null, 'A duplicate', 'Wrong\nIBAN']);
   });
 
   it('restarts and deletes without the reason, and warns, if the service is too old for it', async () => {

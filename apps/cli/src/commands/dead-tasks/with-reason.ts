@@ -1,4 +1,5 @@
 import { SpoolProblem } from '@spool/client';
+import { limits } from '@spool/contracts';
 import type { CommandContext } from '../../context.js';
 
 /**
@@ -10,10 +11,13 @@ export const withReason = async <Result>(
   reason: string | undefined,
   send: (members: { readonly reason?: string }) => Promise<Result>,
 ): Promise<Result> => {
-  // A script may pass an empty reason, which the service would refuse.
+  // A script may pass an empty or a long reason, which the service would refuse.
   if (reason === undefined || reason === '') return await send({});
+  const kept = reason.slice(0, limits.reasonCharacters).toWellFormed();
+  if (kept.length < reason.length)
+    output.warning(`Only the first ${limits.reasonCharacters} characters of the reason are kept.`);
   try {
-    return await send({ reason });
+    return await send({ reason: kept });
   } catch (error) {
     const isUnknown =
       error instanceof SpoolProblem &&
