@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { findFreePort } from '@spool/test-bed/replica.js';
@@ -39,9 +39,18 @@ const resultOf = async (queue, command) => {
 };
 
 beforeAll(async () => {
-  mkdirSync(packages, { recursive: true });
+  // The destination may be a link, and a company's settings may name another repository.
+  mkdirSync(path.dirname(packages));
+  mkdirSync(path.join(project, 'real'));
+  symlinkSync('../real', packages);
+  const company = `-DaltReleaseDeploymentRepository=company::file://${makeProject()}`;
   writeFileSync(path.join(packages, 'notes.txt'), 'Not a package.');
-  await run(root, 'bash', '-ec', `PATH="$PATH:${path.dirname(helm)}" npm run package -- --all "${packages}"`);
+  await run(
+    root,
+    'bash',
+    '-ec',
+    `PATH="$PATH:${path.dirname(helm)}" MAVEN_OPTS="$MAVEN_OPTS ${company}" npm run package -- --all "${packages}"`,
+  );
   const server = makeProject();
   await run(server, 'npm', 'install', '--prefer-offline', path.join(packages, `spool-${version}.tgz`));
   const port = await findFreePort();

@@ -4,7 +4,6 @@ import { createHash } from 'node:crypto';
 import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { importFromService } from '../build/built-service.mjs';
 import { runQuietly } from '../system/processes.mjs';
 
@@ -58,7 +57,8 @@ const buildWheel = ({ root, destination, signal }) =>
 /** @param {Build} build */
 const buildMavenRepository = ({ root, version, destination, signal }) =>
   inCopyOf(path.join(root, 'sdks/java'), async (cwd) => {
-    const repository = `-DaltDeploymentRepository=packages::${pathToFileURL(path.join(destination, 'maven')).href}`;
+    // Only this property outranks a company's repository in `settings.xml`. Maven decodes an encoded path as Latin-1.
+    const repository = `-DaltReleaseDeploymentRepository=packages::file://${path.join(destination, 'maven')}`;
     const options = ['--batch-mode', '--quiet', '-Dmaven.test.skip', '-Dmaven.install.skip', repository];
     await runQuietly('mvn', [...options, 'deploy'], { cwd, signal });
     // A release on GitHub has only files, so the folder is there as an archive too.

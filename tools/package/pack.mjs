@@ -10,6 +10,7 @@ import {
   mkdtempSync,
   readFileSync,
   readdirSync,
+  realpathSync,
   rmSync,
   writeFileSync,
 } from 'node:fs';
@@ -92,7 +93,8 @@ async function packInto({ destination, signal, hasAll }) {
     const build = { root, version: readManifest('.').version, destination: folder, signal };
     await Promise.all(projects.map((project) => pack(project, build)));
     if (hasAll) await addOtherPackages(build);
-    cpSync(folder, destination, { recursive: true });
+    // Node does not copy a folder onto a symbolic link.
+    cpSync(folder, realpathSync(destination), { recursive: true });
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

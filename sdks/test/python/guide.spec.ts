@@ -39,7 +39,10 @@ beforeAll(async () => {
     clone(),
     'git init -q; git add .; git -c user.name=a -c user.email=a@example.com -c commit.gpgsign=false commit -qm a',
   );
-  await shell(clone(), codeBlocksOf('docs/install.md').find(({ code }) => code.includes('pip wheel')).code);
+  await shell(
+    clone(),
+    codeBlocksOf('docs/install.md').find(({ code }) => code.includes('pip install ./sdks')).code,
+  );
   await writeFile(`${project()}/orders.py`, shown('__main__'));
 }, buildTimeoutMs);
 
