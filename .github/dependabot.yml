@@ -23,13 +23,6 @@ updates:
         patterns: ['*']
     # The library's ranges are a promise to its users, so a range changes only if a new version is outside it.
     versioning-strategy: increase-if-necessary
-  - package-ecosystem: docker
-    directories: ['/docker']
-    schedule:
-      interval: monthly
-    groups:
-      docker:
-        patterns: ['*']
   - package-ecosystem: github-actions
     directories: ['/']
     schedule:
