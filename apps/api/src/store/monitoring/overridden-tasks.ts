@@ -18,7 +18,7 @@ import type { ReadyKeys } from './ready-keys.js';
 import {
   countOf,
   estimateRestricted,
-  fillsRoom,
+  hasBacklog,
   leastSkipped,
   type MainLane,
   readMainLane,
@@ -135,7 +135,7 @@ const countRestricted = async (
   const byKey = groupBy(inMainLane, keyOf);
   const withBacklog = [...restricted.keys].filter(
     ([key, one]) =>
-      one.isPause || one.laneSinceMs !== undefined || fillsRoom(one, countOf(byKey.get(key) ?? [])),
+      one.isPause || one.laneSinceMs !== undefined || hasBacklog(one, countOf(byKey.get(key) ?? [])),
   );
   const keys = new Set(withBacklog.map(([key]) => key));
   const ofOtherKeys = countOf(inMainLane.filter((group) => !keys.has(keyOf(group))));

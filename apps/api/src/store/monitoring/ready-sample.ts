@@ -131,17 +131,20 @@ interface Scan {
 }
 
 /** Whether this many tasks of a limited key are enough to tell how many of its tasks could start. */
-export const fillsRoom = ({ largestRoom }: RestrictedKey, tasks: number): boolean =>
+const fillsRoom = ({ largestRoom }: RestrictedKey, tasks: number): boolean =>
   tasks >= Math.min(ofLimitedKey.most, Math.max(ofLimitedKey.least, largestRoom));
+
+/** Whether a limited key with this many tasks has a backlog, so that its further tasks cannot start either. */
+export const hasBacklog = (key: RestrictedKey, tasks: number): boolean =>
+  tasks > key.largestRoom || fillsRoom(key, tasks);
 
 /** The keys that a priority's next page skips, after `rows` tasks of restricted keys have been read. */
 const skippedBy = ({ counts }: Scan, rows: number, restricted: Restricted): Skipped => {
   const hasSearched = rows >= most.searchingRows;
   const known = [...(rows < leastSkipped ? [] : restricted.keys)].filter(([key, one]) => {
     const tasks = counts.get(key) ?? 0;
-    return one.isPause
-      ? tasks > 0 || hasSearched
-      : fillsRoom(one, tasks) || (hasSearched && tasks > one.largestRoom);
+    if (one.isPause) return tasks > 0 || hasSearched;
+    return hasSearched ? hasBacklog(one, tasks) : fillsRoom(one, tasks);
   });
   return skippedOf(
     known.map(([key]) => key),

@@ -159,6 +159,19 @@ describe('Monitoring reads few rows of a backlog, and finds the tasks behind it,
     expect(overridden).toMatchObject({ count: 24_000 - 600, isEstimate: false });
   });
 
+  it.each(["IF(n < 22000, CONCAT('k', n % 80), 'c')", "IF(n % 25 < 22, CONCAT('k', n DIV 25 % 80), 'c')"])(
+    'and estimates the backlogs of 80 limited keys among 3,000 other tasks: %s',
+    async (keyOfTask) => {
+      const { add, change } = await setUpQueue({ hasWorker: false });
+      await add(25_000, keyOfTask);
+      for (let key = 0; key < 80; key += 1) await change('set-limits', `k${key}`, { maxInProgress: 5 });
+      const [{ overridden }] = (await database().read((sql) => readInstallationNumbers(sql))).queues.slice(
+        -1,
+      );
+      expect(Math.abs(overridden.count - (22_000 - 400))).toBeLessThan(500);
+    },
+  );
+
   it('and counts a small paused backlog exactly among many other tasks', async () => {
     const { add, change } = await setUpQueue();
     await add(5_000, "IF(n < 600 AND n % 2 = 0, 'a', 'b')");
