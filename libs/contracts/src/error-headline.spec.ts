@@ -95,9 +95,18 @@ describe('The headline of an error', () => {
     ],
     ['Request failed (503): {"message":"Down"}', '503 · Down'],
     ['503 {"message":"Down"}', '503 · Down'],
+    [
+      '401 Client Error: Unauthorized for url: https://s3/cret@api.bank.example/v1/charges',
+      '401 · Unauthorized',
+    ],
+    [
+      'Upload rejected: <?xml version="1.0"?><Error><Message>Request has expired</Message></Error>',
+      'Request has expired',
+    ],
+    ['Invalid JSON response: <html><head><title>502 Bad Gateway</title></head></html>', '502 · Bad Gateway'],
     ['Failed to create invoice: {"message":"The customer is archived"}', 'The customer is archived'],
     [
-      '401 Client Error: Unauthorized for url: https://app:s3cret@api.bank.example/v1/charges?key=1',
+      '401 Client Error: Unauthorized for url: https://api.bank.example/v1/charges?key=1',
       '401 · Unauthorized — api.bank.example',
     ],
     ['Invalid JSON response: <html><head><title>Sign in</title></head></html>', 'Invalid JSON response'],

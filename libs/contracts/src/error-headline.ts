@@ -60,6 +60,8 @@ const statusBeforeBody = /(?:^|[:(-] ?|\b(?:error|failed|with|got) )([45]\d\d)[)
 const errorMember = /(?:errors?|fault|exception|code|details?)\\?["']? ?(?::|=>)/i;
 const callWords = /\b(?:failed(?! to [^:]*$)|error|response|responded|answered|returned|said)\b/i;
 
+const parserWords = /\b(?:JSON|pars(?:e|er|ing)|unexpected (?:character|token))\b/i;
+
 /** A shorter text with a tag but without an end tag only mentions the tag. */
 const shortestCutPage = 300;
 
@@ -72,8 +74,11 @@ const bodyStartIn = (text: string): number => {
 /** Whether a body without a status is data that the message quotes, such as a payload, and not a response. */
 const isData = (before: string, body: string): boolean => {
   if (!hasWords(before)) return false;
+  // Markup is a response, unless a parser quotes it as the input that it could not read.
+  if (body.startsWith('<'))
+    return parserWords.test(before) && statusIn(body.slice(0, endCharacters)) === undefined;
   if (before.split(/: |\n/, 20).some((clause) => reasonWord.test(clause) && !isVague(clause))) return true;
-  return body.startsWith('{') && !callWords.test(before) && !errorMember.test(body.slice(0, endCharacters));
+  return !callWords.test(before) && !errorMember.test(body.slice(0, endCharacters));
 };
 
 /** The application's own few words before a body say which call failed. */
@@ -162,12 +167,13 @@ const reasonOf = (root: Finding, outer: readonly string[], chain: CauseChain): s
   return [withoutPackage(mute), wrappers[0]?.reason ?? ''].filter((part) => part !== '').join(' — ');
 };
 
-const calledHost = /\bfor url:? '?https?:\/\/(?:[^\s/]{1,200}@)?([\w.-]{1,100})(?![^\s/]{0,200}@)/;
+/** An address with `@` may begin with a secret. */
+const calledHost = /\bfor url:? '?https?:\/\/(?!\S*@)([\w.-]{1,100})/;
 
 /** The standard text of a status gives no reason, so the host is what tells such errors apart. */
 const withHost = (reason: string, message: string): string => {
   const host = onlyStatusPhrase.test(reason)
-    ? calledHost.exec(message.slice(0, endCharacters))?.[1]
+    ? calledHost.exec(message.slice(0, longestPreface))?.[1]
     : undefined;
   return host === undefined ? reason : `${reason} — ${host}`;
 };
