@@ -43,7 +43,7 @@ beforeAll(async () => {
   mkdirSync(path.dirname(packages));
   mkdirSync(path.join(project, 'real'));
   symlinkSync('../real', packages);
-  const company = `-DaltReleaseDeploymentRepository=company::file://${makeProject()}`;
+  const company = '-DaltReleaseDeploymentRepository=company::file:///dev/null/company';
   writeFileSync(path.join(packages, 'notes.txt'), 'Not a package.');
   await run(
     root,
