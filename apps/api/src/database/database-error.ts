@@ -374,7 +374,7 @@ export const isConnectionLost = (error: unknown): boolean => {
 export const keepsWritesFromWorking = (kind: DatabaseErrorKind): boolean =>
   kind === 'refused' || kind === 'read-only' || kind === 'cannot-write';
 
-/** Whether an error, or any of its causes, shows that the database refused work that it may take in smaller parts. */
+/** Whether a smaller transaction may succeed after this error. The causes of the error are checked too. */
 export const mayBeTooLarge = (error: unknown): boolean =>
   error instanceof CommitRefused ||
   failedTemporaryFiles.some((number) => number === errorNumberOf(error)) ||
