@@ -1,3 +1,4 @@
+import { AssertionError } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
@@ -81,6 +82,24 @@ describe('The headline of an error', () => {
     expect(headlineOf(message)).toBe(message);
   });
 
+  it.each([
+    'Failed to send email: {"to":"ann@example.com","body":"Thank you for your order, Ann"}',
+    'Failed to process event: {"type":"invoice.paid","description":"Subscription renewal for March"}',
+    'Product sync failed: {"id":412,"isDefault":true,"title":"Blue shoes"}',
+    "Error in export: {'id': 7, 'text': 'Dear Ann, see you soon'}",
+  ])('does not take the payload in %s for a reason', (message) => {
+    expect(headlineOf(message)).toBe(message);
+  });
+
+  it('does not take a line of the difference for the reason of an assertion', () => {
+    const { message } = new AssertionError({
+      actual: { message: 'hello there', total: 1 },
+      expected: { message: 'hello there', total: 2 },
+      operator: 'deepStrictEqual',
+    });
+    expect(headlineOf(message)).toBe('Expected values to be strictly deep-equal');
+  });
+
   it('keeps the number of a root cause that has no other message', () => {
     const stack =
       'Error: No label\n    at ship (/app/a.js:1:1)\nCaused by: HttpError: 401\n    at call (/app/b.js:2:1)';
@@ -104,6 +123,7 @@ describe('The headline of an error', () => {
       'Request has expired',
     ],
     ['Invalid JSON response: <html><head><title>502 Bad Gateway</title></head></html>', '502 · Bad Gateway'],
+    ['Failed to pay: {"title":"Insufficient funds","status":402}', '402 · Insufficient funds'],
     ['Failed to create invoice: {"message":"The customer is archived"}', 'The customer is archived'],
     [
       '401 Client Error: Unauthorized for url: https://api.bank.example/v1/charges?key=1',

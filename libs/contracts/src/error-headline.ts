@@ -33,9 +33,9 @@ const mostWrappers = 3;
 const fragmentCharacters = 12;
 const longestCode = 16;
 
-/** What database clients and validators append to the reason: the statement, its parameters, or the refused input. */
+/** What database clients, validators and assertions append to the reason: a statement, or the values that they got. */
 const echoedInput =
-  /[ \n]\[(?:SQL: |parameters: |type=\w|(?:insert into|update|delete from|select) )|; SQL (?:\[|statement:)/;
+  /[ \n]\[(?:SQL: |parameters: |type=\w|(?:insert into|update|delete from|select) )|; SQL (?:\[|statement:)|:\n\+ actual - expected/;
 
 /** The service stores an error without the escape characters of its colours, but with the rest of their codes. */
 const colourCode = /\p{Cc}?\[[\d;]{1,20}m(?!\])/gu;
@@ -57,8 +57,11 @@ const proseOf = (text: string): string => withLineBreaks(endsOf(text, endCharact
 
 /** The usual way to throw after a failed call is `${what} failed: ${status} ${body}`. An order's number has no such label. */
 const statusBeforeBody = /(?:^|[:(-] ?|\b(?:error|failed|with|got) )([45]\d\d)[):, -]{0,4}["'[]{0,2}$/i;
-const errorMember = /(?:errors?|fault|exception|code|details?)\\?["']? ?(?::|=>)/i;
-const callWords = /\b(?:failed(?! to [^:]*$)|error|response|responded|answered|returned|said)\b/i;
+const errorMember = /(?:errors?|(?<!de)fault|exception|code|details?)\\?["']? ?(?::|=>)/i;
+const responseWords = /\b(?:response|responded|answered|returned|said)\b/i;
+/** These words also precede a payload, whose `title`, `body` or `description` is no reason. */
+const failureWords = /\b(?:failed(?! to [^:]*$)|error)\b/i;
+const messageMember = /(?:message|msg|reason)\\?["']? ?(?::|=>)/i;
 
 const parserWords = /\b(?:JSON|pars(?:e|er|ing)|unexpected (?:character|token))\b/i;
 
@@ -78,7 +81,9 @@ const isData = (before: string, body: string): boolean => {
   if (body.startsWith('<'))
     return parserWords.test(before) && statusIn(body.slice(0, endCharacters)) === undefined;
   if (before.split(/: |\n/, 20).some((clause) => reasonWord.test(clause) && !isVague(clause))) return true;
-  return !callWords.test(before) && !errorMember.test(body.slice(0, endCharacters));
+  const start = body.slice(0, endCharacters);
+  if (responseWords.test(before) || errorMember.test(start)) return false;
+  return !failureWords.test(before) || (!messageMember.test(body) && statusIn(start) === undefined);
 };
 
 /** The application's own few words before a body say which call failed. */
@@ -99,10 +104,12 @@ const findIn = (message: string, depth = 1): Finding => {
   const before = proseOf(bodyAt < 0 ? text : text.slice(0, bodyAt));
   if (bodyAt < 0) return { status: statusIn(before), reason: reasonInText(before) };
   const status = statusIn(before) ?? statusBeforeBody.exec(before)?.[1];
-  const quoted =
-    status === undefined && isData(before, text.slice(bodyAt)) ? '' : reasonInBody(text.slice(bodyAt));
+  const quotesData = status === undefined && isData(before, text.slice(bodyAt));
+  const quoted = quotesData ? '' : reasonInBody(text.slice(bodyAt));
   if (quoted === '') {
     const isPage = text[bodyAt] === '<';
+    // Even vague words of the application say more than its payload, so they stay in front.
+    if (quotesData && !isPage && isVague(before)) return { status, reason: oneLine(proseOf(text)) };
     return {
       status,
       reason: isPage
