@@ -73,6 +73,25 @@ describe('an edited payload', () => {
     await expectSoundPage(page, 'ticket 17');
   });
 
+  it('keeps the button of a long payload in the window of a laptop', async () => {
+    const queue = freshName('transfers');
+    await stage.client.queues.put(queue, {});
+    const fields = Array.from({ length: 30 }, (_, index) => [`field${index}`, `old value ${index}`]);
+    const item = { payload: Object.fromEntries(fields) };
+    const id = await makeDeadTask(stage.client, queue, item, { message: 'This is no IBAN' });
+    const page = await stage.open(`/tasks/${id}`);
+    await page.setViewportSize({ width: 1280, height: 800 });
+
+    const dialog = await edit(page, 'old value 12', 'new value 12');
+
+    expect(await changedLines(page)).toHaveLength(2);
+    const [button, frame] = [
+      await dialog.getByRole('button', { name: 'Restart with this payload' }).boundingBox(),
+      await dialog.boundingBox(),
+    ];
+    expect(button.y + button.height).toBeLessThanOrEqual(Math.min(800, frame.y + frame.height));
+  });
+
   it('says that a hidden value has changed, and shows neither value', async () => {
     const { id } = await die();
     const page = await stage.open(`/tasks/${id}`);

@@ -17,6 +17,7 @@ import { EarlierDeadNotice } from './earlier-dead.js';
 import { Forecast } from './forecast.js';
 import { RestartedTask } from './task-restart.js';
 import '../../ui/page/notice.css';
+import './edit-and-restart.css';
 
 const payloadOf = ({ payload }: TaskDetail): string => JsonText.from(payload).format(2);
 
@@ -79,23 +80,27 @@ const PayloadForm = ({ task, isDeleted, onDone }: PayloadFormProps) => {
       isDisabled={issue !== null || isTooLate}
       onSubmit={submit}
     >
-      <Textarea
-        label="Payload"
-        description="The restarted task gets this payload. The dead task keeps its own. A changed payload gets a new idempotency key, so other systems take it as new work. An unchanged payload keeps the key."
-        autosize
-        minRows={8}
-        maxRows={20}
-        spellCheck={false}
-        data-autofocus
-        classNames={{ input: 'json-input' }}
-        error={issue}
-        value={text}
-        onChange={(event) => setText(event.currentTarget.value)}
-      />
-      {issue === null && !isDeleted && (
-        <DifferenceView before={payloadOf(task)} after={text} sameText="The payload is unchanged." />
-      )}
-      {reason.field}
+      <div className="payload-form">
+        <Textarea
+          label="Payload"
+          description="The restarted task gets this payload. The dead task keeps its own. A changed payload gets a new idempotency key, so other systems take it as new work. An unchanged payload keeps the key."
+          autosize
+          minRows={8}
+          maxRows={20}
+          spellCheck={false}
+          data-autofocus
+          classNames={{ input: 'json-input' }}
+          error={issue}
+          value={text}
+          onChange={(event) => setText(event.currentTarget.value)}
+        />
+        <div>
+          {issue === null && !isDeleted && (
+            <DifferenceView before={payloadOf(task)} after={text} sameText="The payload is unchanged." />
+          )}
+          {reason.field}
+        </div>
+      </div>
       {isTooLate ? (
         <TooLateNotice task={task} text={text} />
       ) : (
@@ -137,7 +142,7 @@ export const RestartWithPayloadAction = ({ id, task, ...button }: RestartWithPay
     {...button}
     label="Edit and restart"
     title={`Edit and restart ${task === undefined ? `task ${id}` : taskNameAndId(task)}`}
-    dialogSize="lg"
+    dialogSize={1020}
     disabledReason={useMissingPermission('operate')}
   >
     {(close) => <LoadedPayloadForm id={id} onDone={close} />}
