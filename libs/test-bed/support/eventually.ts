@@ -6,7 +6,7 @@ import { isUnreadableList } from '@spool/api/database/server/process-list.js';
 import { ExpireLeases } from '@spool/api/features/leases/expire-leases.job.js';
 import { PruneFinished, PruneHousekeeping } from '@spool/api/features/retention/prune.job.js';
 import { stopJobs } from './jobs.js';
-import { forAllTests, type TestSibling, type TestSpool } from './spool.js';
+import { forAllTests, isOceanBase, type TestSibling, type TestSpool } from './spool.js';
 
 const timeoutMs = 60_000;
 const lookEveryMs = 20;
@@ -50,9 +50,20 @@ export const sweepOnce = async ({
   await app.get(PruneHousekeeping).run();
 };
 
+/** OceanBase gives a new statement the exact time, and a known statement a cached time, which can be earlier. */
+const clockLagMs = (): number => (isOceanBase() ? 100 : 0);
+
 /** Makes the leases of these tasks lapse now. On a busy machine, the search for lapses finds an earlier time only later. */
-export const lapseAtOnce = ({ database }: TestSpool, ids: readonly string[]): Promise<unknown> =>
-  database.write((sql) => sql.change(`UPDATE leases SET expires_at = NOW(3) WHERE task_id IN (?)`, [ids]));
+export const lapseAtOnce = (
+  { database }: Pick<TestSpool, 'database'>,
+  ids: readonly string[],
+): Promise<unknown> =>
+  database.write((sql) =>
+    sql.change('UPDATE leases SET expires_at = NOW(3) - INTERVAL ? MICROSECOND WHERE task_id IN (?)', [
+      clockLagMs() * 1_000,
+      ids,
+    ]),
+  );
 
 /** Makes the leases of these tasks lapse, and expires them. The locks of a scheduled run would hide them from a claim. */
 export const expireLeases = async (spool: TestSpool, ids: readonly string[]): Promise<void> => {

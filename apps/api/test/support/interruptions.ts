@@ -1,4 +1,5 @@
 import type { Call } from '@spool/test-bed/caller.js';
+import { lapseAtOnce } from '@spool/test-bed/support/eventually.js';
 import { workOff } from '@spool/test-bed/support/operation-calls.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { leasesOf, TaskCalls, type TaskLease } from '@spool/test-bed/support/task-calls.js';
@@ -163,8 +164,6 @@ const sceneEveryMs = 60_000;
 const mostAtOnce = 500;
 const names = ['A', 'B', 'C'] as const;
 
-const lapseByHand = `
-  UPDATE leases SET expires_at = NOW(3) WHERE task_id IN (?)`;
 const everywhere = `
   SELECT t.id, t.queue_id, t.type, t.attempt,
     CONCAT(IF(t.ready_at IS NULL, 'not offered', 'offered'), ' and ', IF(l.slot IS NULL, 'not held', 'held')) AS place
@@ -242,7 +241,7 @@ export class InterruptionStage {
 
   /** Prepares a scene right before the operation. */
   async begin({ ids }: Scene): Promise<void> {
-    if (this.operation.begins === 'lapsed') await this.lapse([ids.A, ids.C]);
+    if (this.operation.begins === 'lapsed') await lapseAtOnce({ database: this.database }, [ids.A, ids.C]);
   }
 
   /** The rows of a scene without ids and times. */
@@ -263,7 +262,11 @@ export class InterruptionStage {
   async drain(sweep: () => Promise<unknown>): Promise<string[]> {
     const [queue, target] = this.queues;
     const live = await this.calls.tasks({ queue, state: 'IN_PROGRESS', limit: '200' });
-    if (live.length > 0) await this.lapse(live.map(({ id }) => id));
+    if (live.length > 0)
+      await lapseAtOnce(
+        { database: this.database },
+        live.map(({ id }) => id),
+      );
     await sweep();
     for (const name of [queue, target]) await workOff(this.calls, name);
     const left = await Promise.all(
@@ -281,10 +284,6 @@ export class InterruptionStage {
     const held = await this.calls.dequeue(queue, { max: mostAtOnce });
     if (this.operation.begins === 'dead') await this.calls.fail(held, { retryable: false });
     return held;
-  }
-
-  private async lapse(ids: readonly string[]): Promise<void> {
-    await this.database.write((sql) => sql.change(lapseByHand, [ids]));
   }
 }
 

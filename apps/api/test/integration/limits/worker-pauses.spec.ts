@@ -3,6 +3,7 @@ import { limits, workerPauseResult } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
+import { lapseAtOnce } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { hourMs, idsOf, parseResponse, repeat, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
@@ -151,7 +152,7 @@ describe('L12: a worker that pauses the key of its task', () => {
     const { queue, tasks } = await hold(['a']);
     const restarts = await Promise.all([spool, sibling].map(({ application }) => stopJobs(application)));
     try {
-      await byHand(spool, `UPDATE leases SET expires_at = NOW(3) WHERE queue_id = ${ofQueue}`, [queue]);
+      await lapseAtOnce(spool, idsOf(tasks));
       expect(refusalOf(await send(tasks[0]))).toBe('409 lease_lost');
       expect(await here.release(tasks)).toMatchObject([{ status: 'ok' }]);
     } finally {
