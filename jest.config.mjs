@@ -49,6 +49,8 @@ const ofInnodb = [
   'early-claims',
   'locked-tables',
   'server-settings',
+  'named-causes',
+  'small-pages',
   'database-tls',
   'migrations',
   'blocked-migration',
