@@ -286,6 +286,14 @@ describe('the page of dead tasks in both schemes, on a desk and on a phone', () 
     await expectShown(rowsOf(page, table).getByText(queue, { exact: true }).filter({ visible: true }));
   });
 
+  it('names a task without a thread by its id on a phone', async () => {
+    const queue = await calls.makeQueue();
+    const [id] = await makeDead(calls, queue, [{}]);
+    const page = await stage.open(`/dlq?view=tasks&queue=${queue}`);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expectShown(rowsOf(page, 'Dead tasks').getByRole('link', { name: id }).filter({ visible: true }));
+  });
+
   it('has no barrier and nothing cut off in an error and in the plan of its restart', async () => {
     const { items } = await stage.client.deadTasks.groups({ queue: 'webhooks' });
     const search = `queue=webhooks&group=${items[0]?.group ?? ''}`;

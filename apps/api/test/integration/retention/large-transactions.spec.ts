@@ -13,20 +13,24 @@ const { spool, here } = setUpReplica();
 
 beforeAll(() => stopJobs(spool.application));
 
-/** Refuses a transaction that deletes over 100 tasks, with the error of a replication group's limit. */
-const triggers = {
+/** Refuses a transaction that deletes over 100 tasks, with this error. */
+const triggersOf = (number: number) => ({
   count_live: 'AFTER DELETE ON tasks FOR EACH ROW SET @deleted = COALESCE(@deleted, 0) + 1',
   count_dead: 'AFTER DELETE ON dead_tasks FOR EACH ROW SET @deleted = COALESCE(@deleted, 0) + 1',
   too_large: `BEFORE INSERT ON transaction_marks FOR EACH ROW BEGIN
     DECLARE deleted INT DEFAULT @deleted;
     SET @deleted = 0;
-    IF deleted > 100 THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 3100, MESSAGE_TEXT = 'before_commit'; END IF;
+    IF deleted > 100 THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = ${number}, MESSAGE_TEXT = 'before_commit'; END IF;
   END`,
-};
+});
 
 // OceanBase has no Group Replication.
 if (!isOceanBase())
-  it('expires and prunes tasks in smaller transactions when a group refuses the usual size', async () => {
+  it.each([
+    ['a group', 3100],
+    ['the tmpdir', 3],
+  ])('expires and prunes tasks in smaller transactions when %s refuses the usual size', async (_, number) => {
+    const triggers = triggersOf(number);
     const { dataSource } = spool.database;
     const queue = await here.makeQueue({ retention: { deadMs: 1 } });
     await here.enqueueBatch(queue, repeat(600, { expiresAt: '2020-01-01T00:00:00Z' }));
