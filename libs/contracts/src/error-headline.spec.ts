@@ -86,18 +86,21 @@ describe('The headline of an error', () => {
     'Failed to send email: {"to":"ann@example.com","body":"Thank you for your order, Ann"}',
     'Failed to process event: {"type":"invoice.paid","description":"Subscription renewal for March"}',
     'Product sync failed: {"id":412,"isDefault":true,"title":"Blue shoes"}',
+    'Customer has unpaid invoices: {"zipCode":"10115","description":"Premium plan customer"}',
     "Error in export: {'id': 7, 'text': 'Dear Ann, see you soon'}",
   ])('does not take the payload in %s for a reason', (message) => {
     expect(headlineOf(message)).toBe(message);
   });
 
-  it('does not take a line of the difference for the reason of an assertion', () => {
+  it('keeps the whole difference of an assertion', () => {
     const { message } = new AssertionError({
       actual: { message: 'hello there', total: 1 },
       expected: { message: 'hello there', total: 2 },
       operator: 'deepStrictEqual',
     });
-    expect(headlineOf(message)).toBe('Expected values to be strictly deep-equal');
+    expect(headlineOf(message)).toMatch(
+      /^Expected values to be strictly deep-equal: .*\+ total: 1.* - total: 2/,
+    );
   });
 
   it('keeps the number of a root cause that has no other message', () => {
@@ -120,11 +123,38 @@ describe('The headline of an error', () => {
     ],
     [
       'Upload rejected: <?xml version="1.0"?><Error><Message>Request has expired</Message></Error>',
-      'Request has expired',
+      'Request has expired — Upload rejected',
     ],
     ['Invalid JSON response: <html><head><title>502 Bad Gateway</title></head></html>', '502 · Bad Gateway'],
+    [
+      'Price element not found on page: <!DOCTYPE html><html><title>Acme Shop</title></html>',
+      'Price element not found on page',
+    ],
+    [
+      'Invalid signature on webhook: <?xml version="1.0"?><event><message>Payment received</message></event>',
+      'Invalid signature on webhook',
+    ],
+    [
+      'Token refresh failed: {"error_description":"The token was revoked"}',
+      'The token was revoked — Token refresh failed',
+    ],
+    [
+      'Failed to process job {"id":7,"customer":"ann"}: connect ECONNREFUSED 10.0.0.7:5432',
+      'connect ECONNREFUSED 10.0.0.7:5432 — Failed to process job {"id":7,"customer":"ann"}',
+    ],
+    [
+      'Unhandled event type: {"details":{"description":"Address changed"}}',
+      'Address changed — Unhandled event type',
+    ],
+    [
+      'Validation failed: {"email":["has already been taken"]}',
+      'has already been taken (email) — Validation failed',
+    ],
     ['Failed to pay: {"title":"Insufficient funds","status":402}', '402 · Insufficient funds'],
-    ['Failed to create invoice: {"message":"The customer is archived"}', 'The customer is archived'],
+    [
+      'Failed to create invoice: {"message":"The customer is archived"}',
+      'The customer is archived — Failed to create invoice',
+    ],
     [
       '401 Client Error: Unauthorized for url: https://api.bank.example/v1/charges?key=1',
       '401 · Unauthorized — api.bank.example',

@@ -33,9 +33,12 @@ const mostWrappers = 3;
 const fragmentCharacters = 12;
 const longestCode = 16;
 
-/** What database clients, validators and assertions append to the reason: a statement, or the values that they got. */
+/** What database clients and validators append to the reason: the statement, its parameters, or the refused input. */
 const echoedInput =
-  /[ \n]\[(?:SQL: |parameters: |type=\w|(?:insert into|update|delete from|select) )|; SQL (?:\[|statement:)|:\n\+ actual - expected/;
+  /[ \n]\[(?:SQL: |parameters: |type=\w|(?:insert into|update|delete from|select) )|; SQL (?:\[|statement:)/;
+
+/** Precedes the difference in an assertion of Node. No line of a difference is a reason by itself. */
+const differenceLegend = '\n+ actual - expected';
 
 /** The service stores an error without the escape characters of its colours, but with the rest of their codes. */
 const colourCode = /\p{Cc}?\[[\d;]{1,20}m(?!\])/gu;
@@ -57,13 +60,16 @@ const proseOf = (text: string): string => withLineBreaks(endsOf(text, endCharact
 
 /** The usual way to throw after a failed call is `${what} failed: ${status} ${body}`. An order's number has no such label. */
 const statusBeforeBody = /(?:^|[:(-] ?|\b(?:error|failed|with|got) )([45]\d\d)[):, -]{0,4}["'[]{0,2}$/i;
-const errorMember = /(?:errors?|(?<!de)fault|exception|code|details?)\\?["']? ?(?::|=>)/i;
+const errorMember =
+  /(?:errors?|error_description|(?<!de)fault|exception|(?:\b|error_?|status_?)code|details?)\\?["']? ?(?::|=>)/i;
 const responseWords = /\b(?:response|responded|answered|returned|said)\b/i;
 /** These words also precede a payload, whose `title`, `body` or `description` is no reason. */
 const failureWords = /\b(?:failed(?! to [^:]*$)|error)\b/i;
 const messageMember = /(?:message|msg|reason)\\?["']? ?(?::|=>)/i;
 
 const parserWords = /\b(?:JSON|pars(?:e|er|ing)|unexpected (?:character|token))\b/i;
+
+const errorElement = /<(?:\w{1,20}:)?(?:error|fault)/i;
 
 /** A shorter text with a tag but without an end tag only mentions the tag. */
 const shortestCutPage = 300;
@@ -74,16 +80,23 @@ const bodyStartIn = (text: string): number => {
   return isMention && at > 0 ? -1 : at;
 };
 
+const givesReason = (text: string): boolean =>
+  text.split(/: |\n/, 20).some((clause) => reasonWord.test(clause) && !isVague(clause));
+
 /** Whether a body without a status is data that the message quotes, such as a payload, and not a response. */
 const isData = (before: string, body: string): boolean => {
   if (!hasWords(before)) return false;
-  // Markup is a response, unless a parser quotes it as the input that it could not read.
-  if (body.startsWith('<'))
-    return parserWords.test(before) && statusIn(body.slice(0, endCharacters)) === undefined;
-  if (before.split(/: |\n/, 20).some((clause) => reasonWord.test(clause) && !isVague(clause))) return true;
   const start = body.slice(0, endCharacters);
+  const hasReason = givesReason(before);
+  // Markup that names no error itself is data if a parser quotes it, or if the application has given a reason.
+  if (body.startsWith('<'))
+    return (
+      (hasReason || parserWords.test(before)) && statusIn(start) === undefined && !errorElement.test(start)
+    );
+  if (hasReason) return true;
   if (responseWords.test(before) || errorMember.test(start)) return false;
-  return !failureWords.test(before) || (!messageMember.test(body) && statusIn(start) === undefined);
+  if (!failureWords.test(before)) return true;
+  return !messageMember.test(body) && statusIn(start) === undefined && !reasonWord.test(reasonInBody(body));
 };
 
 /** The application's own few words before a body say which call failed. */
@@ -93,11 +106,17 @@ const callOf = (before: string): string => {
   return words.split(' ').length > 2 && statusIn(words) === undefined ? words : '';
 };
 
+/** A body without a status may be a payload after all, so the plain words before it must not get lost. */
+const prefaceOf = (before: string): string =>
+  hasWords(before) ? (/^([\p{L}\d /#_.',-]{1,80}): ?$/u.exec(before)?.[1] ?? '') : '';
+
 /** A member of a body can quote another body, which `depth` allows. */
 const findIn = (message: string, depth = 1): Finding => {
   const echoAt = message.slice(0, longestPreface).search(echoedInput);
   const own = echoAt > 0 ? message.slice(0, echoAt) : message;
   const plain = colourReset.test(own) ? own.replaceAll(colourCode, '') : own;
+  if (plain.slice(0, endCharacters).includes(differenceLegend))
+    return { status: undefined, reason: oneLine(proseOf(plain.replace(differenceLegend, ''))) };
   // A page needs no line breaks, because `<EOL>` is dropped with its tags.
   const text = /[{[]<EOL>/.test(plain.slice(0, longestPreface)) ? withLineBreaks(plain) : plain;
   const bodyAt = bodyStartIn(text);
@@ -108,8 +127,9 @@ const findIn = (message: string, depth = 1): Finding => {
   const quoted = quotesData ? '' : reasonInBody(text.slice(bodyAt));
   if (quoted === '') {
     const isPage = text[bodyAt] === '<';
-    // Even vague words of the application say more than its payload, so they stay in front.
-    if (quotesData && !isPage && isVague(before)) return { status, reason: oneLine(proseOf(text)) };
+    // Any words of the application say more than its payload, so they stay in front, unless a cause follows.
+    if (quotesData && !isPage && !givesReason(before) && !text.includes('}: '))
+      return { status, reason: oneLine(proseOf(text)) };
     return {
       status,
       reason: isPage
@@ -118,9 +138,13 @@ const findIn = (message: string, depth = 1): Finding => {
     };
   }
   const inner = depth > 0 ? findIn(quoted, depth - 1) : { status: undefined, reason: oneLine(quoted) };
+  const anyStatus = status ?? inner.status ?? statusIn(text.slice(bodyAt, bodyAt + endCharacters));
   return {
-    status: status ?? inner.status ?? statusIn(text.slice(bodyAt, bodyAt + endCharacters)),
-    reason: [inner.reason.replace(leadingStatus, ''), callOf(before)]
+    status: anyStatus,
+    reason: [
+      inner.reason.replace(leadingStatus, ''),
+      anyStatus === undefined ? prefaceOf(before) : callOf(before),
+    ]
       .filter((part) => part !== '')
       .join(' — '),
   };
