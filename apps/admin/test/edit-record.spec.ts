@@ -73,14 +73,17 @@ describe('an edited payload', () => {
     await expectSoundPage(page, 'ticket 17');
   });
 
-  it('keeps the button of a long payload in the window of a laptop', async () => {
+  it.each([
+    [1280, 800],
+    [1024, 768],
+  ])('keeps the button of a long payload in a window of %i by %i', async (width, height) => {
     const queue = freshName('transfers');
     await stage.client.queues.put(queue, {});
     const fields = Array.from({ length: 30 }, (_, index) => [`field${index}`, `old value ${index}`]);
     const item = { payload: Object.fromEntries(fields) };
     const id = await makeDeadTask(stage.client, queue, item, { message: 'This is no IBAN' });
     const page = await stage.open(`/tasks/${id}`);
-    await page.setViewportSize({ width: 1280, height: 800 });
+    await page.setViewportSize({ width, height });
 
     const dialog = await edit(page, 'old value 12', 'new value 12');
 
@@ -89,7 +92,7 @@ describe('an edited payload', () => {
       await dialog.getByRole('button', { name: 'Restart with this payload' }).boundingBox(),
       await dialog.boundingBox(),
     ];
-    expect(button.y + button.height).toBeLessThanOrEqual(Math.min(800, frame.y + frame.height));
+    expect(button.y + button.height).toBeLessThanOrEqual(Math.min(height, frame.y + frame.height));
   });
 
   it('says that a hidden value has changed, and shows neither value', async () => {
