@@ -66,8 +66,8 @@ describe('A database that cannot store a write', () => {
   const full = expect.stringContaining('may be full');
 
   it('is reported although small writes commit, until no write has failed for a while', async () => {
-    // MariaDB can abort when it rolls back on a full disk, so there a trigger gives the error.
-    if (server().kind === 'mysql') await asRoot('ALTER TABLE tasks TABLESPACE innodb_system');
+    // MariaDB and MySQL 8.0 can abort when they roll back on a full disk, so there a trigger gives the error.
+    if (/^mysql (?!8\.0\.)/.test(server().name)) await asRoot('ALTER TABLE tasks TABLESPACE innodb_system');
     else await failInserts('tasks', 1114, 'NEW.payload_bytes > 100');
     expect([await readiness(), await problem()]).toEqual([
       [200, 'ok'],
