@@ -128,11 +128,11 @@ describe('The headline of an error', () => {
     ['Invalid JSON response: <html><head><title>502 Bad Gateway</title></head></html>', '502 · Bad Gateway'],
     [
       'Price element not found on page: <!DOCTYPE html><html><title>Acme Shop</title></html>',
-      'Price element not found on page',
+      'Price element not found on page — Acme Shop',
     ],
     [
       'Invalid signature on webhook: <?xml version="1.0"?><event><message>Payment received</message></event>',
-      'Invalid signature on webhook',
+      'Invalid signature on webhook — Payment received',
     ],
     [
       'Token refresh failed: {"error_description":"The token was revoked"}',
@@ -159,10 +159,61 @@ describe('The headline of an error', () => {
       '401 Client Error: Unauthorized for url: https://api.bank.example/v1/charges?key=1',
       '401 · Unauthorized — api.bank.example',
     ],
-    ['Invalid JSON response: <html><head><title>Sign in</title></head></html>', 'Invalid JSON response'],
+    [
+      'Invalid JSON response: <html><head><title>Sign in</title></head></html>',
+      'Invalid JSON response — Sign in',
+    ],
+    [
+      'Payment declined: <?xml version="1.0"?><result><code>51</code><message>Insufficient funds</message></result>',
+      'Payment declined — Insufficient funds',
+    ],
+    [
+      'Unexpected response from provider: <!DOCTYPE html><html><title>Down for maintenance</title></html>',
+      'Unexpected response from provider — Down for maintenance',
+    ],
+    ['{"title":"Insufficient funds"} (attempt 2 of 3)', 'Insufficient funds'],
+    [
+      'Sync failed for {"id":7,"title":"Blue shoes"} because the database is read-only',
+      'the database is read-only — Sync failed for {"id":7,"title":"Blue shoes"}',
+    ],
     ['Slack API error 429: {"error":"ratelimited"}', '429 · ratelimited — Slack API error'],
     ['[31m"weight" must be at most 31.5[0m', '"weight" must be at most 31.5'],
   ])('keeps the status and the words of an application that throws %s', (message, expected) => {
+    expect(headlineOf(message)).toBe(expected);
+  });
+
+  it.each([
+    [
+      'Jackson',
+      'Cannot deserialize value of type `com.example.Order` from Array value (token `JsonToken.START_ARRAY`)\n at [Source: REDACTED (`StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION` disabled); line: 1, column: 1]',
+      'Cannot deserialize value of type `com.example.Order` from Array value (token `JsonToken.START_ARRAY`)',
+    ],
+    [
+      'jsonschema',
+      "{'id': 7, 'title': 'Blue shoes'} is not of type 'array'\n\nFailed validating 'type' in schema:\n    {'type': 'array'}\n\nOn instance:\n    {'id': 7, 'title': 'Blue shoes'}",
+      "is not of type 'array' — {'id': 7, 'title': 'Blue shoes'}",
+    ],
+    [
+      'Joi',
+      '{\n  "title": "Blue shoes",\n  "price" [31m[1][0m: "x"\n}\n[31m\n[1] "price" must be a number[0m',
+      '[1] "price" must be a number — { "title": "Blue shoes", "price" [1]: "x" }',
+    ],
+    [
+      'subprocess',
+      `Command '['render', '{"id": 7, "title": "Blue shoes"}']' returned non-zero exit status 1.`,
+      `returned non-zero exit status 1. — Command '['render', '{"id": 7, "title": "Blue shoes"}`,
+    ],
+    ...['Throttled', 'Internal server error'].map((reason) => [
+      'graphql-request',
+      `${reason}: {"response":{"errors":[{"message":"${reason}"}],"status":200,"headers":{}},"request":{"query":"mutation($i:In){a(i:$i)}","variables":{"i":{"title":"Blue shoes"}}}}`,
+      reason,
+    ]),
+    [
+      'Elasticsearch',
+      '400 Bad Request: "{"error":{"type":"mapper_parsing_exception","reason":"failed to parse field [price] of type [float]","caused_by":{"type":"number_format_exception","reason":"For input string: \\"abc\\""}},"status":400}"',
+      '400 · For input string: "abc" — failed to parse field [price] of type [float]',
+    ],
+  ])('tells the reason from the input that %s repeats', (_, message, expected) => {
     expect(headlineOf(message)).toBe(expected);
   });
 

@@ -1,7 +1,15 @@
 import { z } from 'zod';
-import { bodyStart, reasonInBody } from './headlines/bodies.js';
+import { bodyStart, reasonInBody, textAfterObject } from './headlines/bodies.js';
 import { reasonInText } from './headlines/sentences.js';
-import { hasWords, isVague, oneLine, onlyStatusPhrase, reasonWord, statusIn } from './headlines/words.js';
+import {
+  hasWords,
+  isVague,
+  joined,
+  oneLine,
+  onlyStatusPhrase,
+  reasonWord,
+  statusIn,
+} from './headlines/words.js';
 import { limits } from './limits.js';
 import { type CauseChain, type ParsedTrace, parseTrace } from './traces/parse-trace.js';
 import { withoutPackage } from './traces/root-cause.js';
@@ -33,9 +41,9 @@ const mostWrappers = 3;
 const fragmentCharacters = 12;
 const longestCode = 16;
 
-/** What database clients and validators append to the reason: the statement, its parameters, or the refused input. */
+/** What database clients, parsers and validators append to the reason: the statement, its parameters, or the refused input. */
 const echoedInput =
-  /[ \n]\[(?:SQL: |parameters: |type=\w|(?:insert into|update|delete from|select) )|; SQL (?:\[|statement:)/;
+  /[ \n]\[(?:SQL: |parameters: |type=\w|(?:insert into|update|delete from|select) )|; SQL (?:\[|statement:)|\n at \[Source: /;
 
 /** Precedes the difference in an assertion of Node. No line of a difference is a reason by itself. */
 const differenceLegend = '\n+ actual - expected';
@@ -83,10 +91,19 @@ const bodyStartIn = (text: string): number => {
 const givesReason = (text: string): boolean =>
   text.split(/: |\n/, 20).some((clause) => reasonWord.test(clause) && !isVague(clause));
 
+/** The reason that follows a quoted object. Empty if the words behind the object give no reason. */
+const causeIn = (after: string): string => {
+  const words = proseOf(after).replace(/^["'\])]*[\s:,;-]*(?:because )?/, '');
+  const [ownWords = ''] = words.split('{', 1);
+  return after.startsWith(': ') || givesReason(ownWords) ? reasonInText(words) : '';
+};
+
 /** Whether a body without a status is data that the message quotes, such as a payload, and not a response. */
 const isData = (before: string, body: string): boolean => {
-  if (!hasWords(before)) return false;
   const start = body.slice(0, endCharacters);
+  // A validator begins with the value that it refuses, and gives its reason behind that value.
+  if (!hasWords(before))
+    return !errorMember.test(start) && !messageMember.test(start) && causeIn(textAfterObject(body)) !== '';
   const hasReason = givesReason(before);
   // Markup that names no error itself is data if a parser quotes it, or if the application has given a reason.
   if (body.startsWith('<'))
@@ -110,6 +127,19 @@ const callOf = (before: string): string => {
 const prefaceOf = (before: string): string =>
   hasWords(before) ? (/^([\p{L}\d /#_.',-]{1,80}): ?$/u.exec(before)?.[1] ?? '') : '';
 
+/** The reason of a message whose body is data or gives no reason. */
+const reasonBeside = (before: string, text: string, body: string, quotesData: boolean): string => {
+  // Markup may be a response after all, so its words follow those of the application.
+  if (body.startsWith('<'))
+    return joined(reasonInText(before).replace(/:$/, ''), reasonInBody(body)) || 'A page without a title';
+  if (!quotesData || givesReason(before)) return reasonInText(proseOf(text));
+  // Any words of the application say more than its payload, so they stay in front, unless a cause follows.
+  const after = textAfterObject(body);
+  const cause = causeIn(after);
+  if (cause === '') return oneLine(proseOf(text));
+  return joined(cause, oneLine(proseOf(text.slice(0, text.length - after.length))));
+};
+
 /** A member of a body can quote another body, which `depth` allows. */
 const findIn = (message: string, depth = 1): Finding => {
   const echoAt = message.slice(0, longestPreface).search(echoedInput);
@@ -125,28 +155,15 @@ const findIn = (message: string, depth = 1): Finding => {
   const status = statusIn(before) ?? statusBeforeBody.exec(before)?.[1];
   const quotesData = status === undefined && isData(before, text.slice(bodyAt));
   const quoted = quotesData ? '' : reasonInBody(text.slice(bodyAt));
-  if (quoted === '') {
-    const isPage = text[bodyAt] === '<';
-    // Any words of the application say more than its payload, so they stay in front, unless a cause follows.
-    if (quotesData && !isPage && !givesReason(before) && !text.includes('}: '))
-      return { status, reason: oneLine(proseOf(text)) };
-    return {
-      status,
-      reason: isPage
-        ? reasonInText(before).replace(/:$/, '') || 'A page without a title'
-        : reasonInText(proseOf(text)),
-    };
-  }
+  if (quoted === '') return { status, reason: reasonBeside(before, text, text.slice(bodyAt), quotesData) };
   const inner = depth > 0 ? findIn(quoted, depth - 1) : { status: undefined, reason: oneLine(quoted) };
   const anyStatus = status ?? inner.status ?? statusIn(text.slice(bodyAt, bodyAt + endCharacters));
   return {
     status: anyStatus,
-    reason: [
+    reason: joined(
       inner.reason.replace(leadingStatus, ''),
       anyStatus === undefined ? prefaceOf(before) : callOf(before),
-    ]
-      .filter((part) => part !== '')
-      .join(' — '),
+    ),
   };
 };
 
@@ -195,7 +212,7 @@ const reasonOf = (root: Finding, outer: readonly string[], chain: CauseChain): s
   if (better !== undefined || root.reason !== '') return better ?? root.reason;
   // The class of a cause without a message is all that tells what happened.
   const mute = chain.slice(0, -1).findLast(({ message }) => message === '')?.type ?? '';
-  return [withoutPackage(mute), wrappers[0]?.reason ?? ''].filter((part) => part !== '').join(' — ');
+  return joined(withoutPackage(mute), wrappers[0]?.reason ?? '');
 };
 
 /** An address with `@` may begin with a secret. */

@@ -3,7 +3,7 @@
  * or be a dictionary as Python or Node prints it.
  */
 import { plainTextOf } from '../error-summary.js';
-import { hasWords, isVague, oneLine, onlyStatusPhrase, reasonWord } from './words.js';
+import { hasWords, isVague, joined, oneLine, onlyStatusPhrase, reasonWord } from './words.js';
 
 export const bodyStart =
   /\{\s{0,40}\\?["']?[\w@$.-]{1,40}\\?["']? ?(?::|=>)|<(?:!doctype|\?xml|html|head|body|title|h1|(?:\w{1,20}:)?(?:envelope|fault|error\w{0,20}))[\s>]/i;
@@ -71,8 +71,14 @@ const isComplaint = ({ text, isInList }: { text: string; isInList: boolean }): b
   return hasWords(words) && !isVague(words) && (reasonWord.test(words) || (isInList && hasWords(text)));
 };
 
+/** graphql-request prints the request behind the response, and the request's variables give no reason. */
+const echoedRequest = ',"request":{"query":';
+/** Elasticsearch names the field in its own reason, and adds the reason of a parser as the cause. */
+const causeMember = /["']caused_by["']/;
+
 const reasonInJson = (body: string): string => {
-  const json = /^\{\s{0,40}\\"/.test(body) ? body.replaceAll('\\"', '"') : body;
+  const [response = ''] = body.split(echoedRequest, 1);
+  const json = /^\{\s{0,40}\\"/.test(response) ? response.replaceAll('\\"', '"') : response;
   const membersOf = (pattern: RegExp, text: string) =>
     firstMatches(pattern, text).map(({ 0: whole, 1: key = '', 2: double, 3: single = '', index }) => ({
       key,
@@ -80,7 +86,8 @@ const reasonInJson = (body: string): string => {
       isInList: /^[^:]*:\s*\[/.test(whole),
       index,
     }));
-  const best = bestOf(membersOf(namedMember, json));
+  const named = membersOf(namedMember, json);
+  const best = bestOf(named);
   // Some servers list their complaints under the names of the fields.
   const complaint =
     best !== undefined && best.rank > 3
@@ -88,7 +95,12 @@ const reasonInJson = (body: string): string => {
       : membersOf(anyMember, json.slice(0, 500)).find(isComplaint);
   if (complaint !== undefined)
     return withField(complaint.text, fieldAround(json, complaint.index) || complaint.key);
-  return best === undefined ? '' : withField(best.text, fieldAround(json, best.index));
+  if (best === undefined) return '';
+  const reason = withField(best.text, fieldAround(json, best.index));
+  const [first = best] = named;
+  return causeMember.test(json.slice(first.index, best.index))
+    ? joined(reason, unescaped(first.text))
+    : reason;
 };
 
 const elementsOf = (pattern: RegExp, markup: string, end: RegExp) =>
@@ -105,6 +117,17 @@ const reasonInPage = (page: string): string => {
   const reason = telling.find((text) => !isVague(text)) ?? telling[0];
   if (phrase === undefined) return reason ?? texts.find((text) => text !== '') ?? '';
   return reason === undefined ? phrase : `${phrase} — ${reason}`;
+};
+
+/** What follows the closing brace of an object. Empty for markup, and for an object that is cut off. */
+export const textAfterObject = (body: string): string => {
+  if (!body.startsWith('{')) return '';
+  let depth = 0;
+  for (const { 0: brace, index } of body.matchAll(/[{}]/g)) {
+    depth += brace === '{' ? 1 : -1;
+    if (depth === 0) return body.slice(index + 1);
+  }
+  return '';
 };
 
 /** Empty if the body gives no reason. `body` begins where {@link bodyStart} matches. */

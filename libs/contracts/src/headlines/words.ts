@@ -51,3 +51,7 @@ export const isVague = (text: string): boolean =>
 
 export const oneLine = (text: string): string =>
   text.replaceAll(/[\s\p{Cc}]{2,}|[^\S ]|\p{Cc}/gu, ' ').trim();
+
+/** A reason and its context, without a part that is empty or repeated. */
+export const joined = (reason: string, context: string): string =>
+  [...new Set([reason, context])].filter((part) => part !== '').join(' — ');
