@@ -213,7 +213,64 @@ describe('The headline of an error', () => {
       '400 Bad Request: "{"error":{"type":"mapper_parsing_exception","reason":"failed to parse field [price] of type [float]","caused_by":{"type":"number_format_exception","reason":"For input string: \\"abc\\""}},"status":400}"',
       '400 · For input string: "abc" — failed to parse field [price] of type [float]',
     ],
+    [
+      'jsonschema, with a member named message,',
+      "{'to': 'a@b.example', 'message': 'Your order has shipped'} is not of type 'array'",
+      "is not of type 'array' — {'to': 'a@b.example', 'message': 'Your order has shipped'}",
+    ],
+    [
+      'Joi, with a member named code,',
+      '{\n  "code": "SUMMER",\n  "title": "Summer sale",\n  "sku" [1]: -- missing --\n}\n\n[1] "sku" is required',
+      '[1] "sku" is required — { "code": "SUMMER", "title": "Summer sale", "sku" [1]: -- missing -- }',
+    ],
+    [
+      "subprocess's timeout",
+      `Command '['render', '{"title": "Blue shoes"}']' timed out after 30 seconds`,
+      `timed out after 30 seconds — Command '['render', '{"title": "Blue shoes"}`,
+    ],
+    [
+      'Jackson, before the name of the field,',
+      'Cannot deserialize value of type `int` from Object value\n at [Source: (String)"{"qty":{"en":"Blue"}}"; line: 1, column: 8] (through reference chain: Order["qty"])',
+      'Cannot deserialize value of type `int` from Object value (through reference chain: Order["qty"])',
+    ],
+    [
+      "Elasticsearch's preview",
+      `400 {"error":{"type":"mapper_parsing_exception","reason":"failed to parse field [created] of type [date]. Preview of field's value: '04/01/2027'","caused_by":{"type":"illegal_argument_exception","reason":"failed to parse date field"}}}`,
+      '400 · failed to parse field [created] of type [date]',
+    ],
+    [
+      "Node's deepEqual",
+      "Expected values to be loosely deep-equal:\n\n{\n  id: 7,\n  title: 'Blue shoes'\n}\n\nshould loosely deep-equal\n\n{}",
+      "Expected values to be loosely deep-equal: { id: 7, title: 'Blue shoes' } should loosely deep-equal {}",
+    ],
   ])('tells the reason from the input that %s repeats', (_, message, expected) => {
+    expect(headlineOf(message)).toBe(expected);
+  });
+
+  it.each([
+    "expected { id: 7, title: 'Blue shoes' } to have property 'sku'",
+    "{'id': 7, 'title': 'Blue shoes'} != {'id': 8}",
+    "[{'title': 'Blue shoes'}, {'title': 'Blue shoes'}] has non-unique elements",
+    '{"id":7,"title":"Blue shoes"} could not be saved',
+    'Cannot ship order {"id":7,"sku":"A"}, will not retry',
+    'Price is below cost: {"sku":"A-1","price":3} (expected at least 5)',
+    'Failed to send {"to":"a@b.example"}. Mailbox is full.',
+  ])('keeps the order of the words in %s', (message) => {
+    expect(headlineOf(message)).toBe(message);
+  });
+
+  it.each([
+    ['{"title":"Insufficient funds","status":402} - will not retry', '402 · Insufficient funds'],
+    ['{"title":"Account is frozen","status":403}: POST /v1/charges', '403 · Account is frozen'],
+    [
+      'Sync failed for {"id":7,"title":"Blue shoes"}: connection refused',
+      'connection refused — Sync failed for {"id":7,"title":"Blue shoes"}',
+    ],
+    [
+      "{'sku': ['Missing data for required field.'], 'title': ['Unknown field.']}",
+      'Missing data for required field. (sku)',
+    ],
+  ])('finds the reason in or behind the object of %s', (message, expected) => {
     expect(headlineOf(message)).toBe(expected);
   });
 

@@ -41,12 +41,16 @@ const mostWrappers = 3;
 const fragmentCharacters = 12;
 const longestCode = 16;
 
-/** What database clients, parsers and validators append to the reason: the statement, its parameters, or the refused input. */
+/** What database clients and validators append to the reason: the statement, its parameters, or the refused input. */
 const echoedInput =
-  /[ \n]\[(?:SQL: |parameters: |type=\w|(?:insert into|update|delete from|select) )|; SQL (?:\[|statement:)|\n at \[Source: /;
+  /[ \n]\[(?:SQL: |parameters: |type=\w|(?:insert into|update|delete from|select) )|; SQL (?:\[|statement:)/;
+
+/** Jackson and Elasticsearch repeat the refused input in the middle of a message, and the words behind it still count. */
+const insertedInput =
+  /\n at \[Source: .{0,600}?; (?:line|byte offset): [^\]]{1,40}\]|\. Preview of field's value: '.{0,200}?'(?=\\?")/gs;
 
 /** Precedes the difference in an assertion of Node. No line of a difference is a reason by itself. */
-const differenceLegend = '\n+ actual - expected';
+const differenceLegend = /\n\+ actual - expected|\n(?<=loosely deep-equal:\n)/;
 
 /** The service stores an error without the escape characters of its colours, but with the rest of their codes. */
 const colourCode = /\p{Cc}?\[[\d;]{1,20}m(?!\])/gu;
@@ -91,19 +95,23 @@ const bodyStartIn = (text: string): number => {
 const givesReason = (text: string): boolean =>
   text.split(/: |\n/, 20).some((clause) => reasonWord.test(clause) && !isVague(clause));
 
-/** The reason that follows a quoted object. Empty if the words behind the object give no reason. */
+/** A validator goes on with a statement about the value that it quotes. Joi numbers its statements. */
+const statement =
+  /^["'\])]{0,3}\s+(?:(?:is|are|was|has|does|should|must|could|not|to (?:have|be|equal|deeply)|returned|timed|[!=]=) |\[1\] )/;
+
+/** The reason in the text behind a quoted object. Empty for a remark, such as "will not retry". */
 const causeIn = (after: string): string => {
-  const words = proseOf(after).replace(/^["'\])]*[\s:,;-]*(?:because )?/, '');
+  const words = proseOf(after).replace(/^["'\])]*[\s:,]*(?:because )?/, '');
   const [ownWords = ''] = words.split('{', 1);
-  return after.startsWith(': ') || givesReason(ownWords) ? reasonInText(words) : '';
+  const isCause = /^(?::|,? because) /.test(after) || (statement.test(after) && givesReason(ownWords));
+  return isCause ? reasonInText(words) : '';
 };
 
 /** Whether a body without a status is data that the message quotes, such as a payload, and not a response. */
 const isData = (before: string, body: string): boolean => {
+  if (statement.test(textAfterObject(body))) return true;
+  if (!hasWords(before)) return false;
   const start = body.slice(0, endCharacters);
-  // A validator begins with the value that it refuses, and gives its reason behind that value.
-  if (!hasWords(before))
-    return !errorMember.test(start) && !messageMember.test(start) && causeIn(textAfterObject(body)) !== '';
   const hasReason = givesReason(before);
   // Markup that names no error itself is data if a parser quotes it, or if the application has given a reason.
   if (body.startsWith('<'))
@@ -127,13 +135,13 @@ const callOf = (before: string): string => {
 const prefaceOf = (before: string): string =>
   hasWords(before) ? (/^([\p{L}\d /#_.',-]{1,80}): ?$/u.exec(before)?.[1] ?? '') : '';
 
-/** The reason of a message whose body is data or gives no reason. */
+/** Finds the reason in the words around a body, for a body that is only data or has no reason in it. */
 const reasonBeside = (before: string, text: string, body: string, quotesData: boolean): string => {
-  // Markup may be a response after all, so its words follow those of the application.
+  // An HTML or XML body may be a response after all, so its text is shown behind the application's words.
   if (body.startsWith('<'))
     return joined(reasonInText(before).replace(/:$/, ''), reasonInBody(body)) || 'A page without a title';
   if (!quotesData || givesReason(before)) return reasonInText(proseOf(text));
-  // Any words of the application say more than its payload, so they stay in front, unless a cause follows.
+  // The message keeps its order, unless a cause follows the payload and would be out of sight there.
   const after = textAfterObject(body);
   const cause = causeIn(after);
   if (cause === '') return oneLine(proseOf(text));
@@ -143,9 +151,9 @@ const reasonBeside = (before: string, text: string, body: string, quotesData: bo
 /** A member of a body can quote another body, which `depth` allows. */
 const findIn = (message: string, depth = 1): Finding => {
   const echoAt = message.slice(0, longestPreface).search(echoedInput);
-  const own = echoAt > 0 ? message.slice(0, echoAt) : message;
+  const own = (echoAt > 0 ? message.slice(0, echoAt) : message).replaceAll(insertedInput, '');
   const plain = colourReset.test(own) ? own.replaceAll(colourCode, '') : own;
-  if (plain.slice(0, endCharacters).includes(differenceLegend))
+  if (differenceLegend.test(plain.slice(0, endCharacters)))
     return { status: undefined, reason: oneLine(proseOf(plain.replace(differenceLegend, ''))) };
   // A page needs no line breaks, because `<EOL>` is dropped with its tags.
   const text = /[{[]<EOL>/.test(plain.slice(0, longestPreface)) ? withLineBreaks(plain) : plain;

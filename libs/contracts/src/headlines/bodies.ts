@@ -75,6 +75,8 @@ const isComplaint = ({ text, isInList }: { text: string; isInList: boolean }): b
 const echoedRequest = ',"request":{"query":';
 /** Elasticsearch names the field in its own reason, and adds the reason of a parser as the cause. */
 const causeMember = /["']caused_by["']/;
+/** A list of texts under such a name has the complaints about a field of that name. */
+const fieldName = /^(?:title|description|summary|text|body)$/;
 
 const reasonInJson = (body: string): string => {
   const [response = ''] = body.split(echoedRequest, 1);
@@ -89,10 +91,11 @@ const reasonInJson = (body: string): string => {
   const named = membersOf(namedMember, json);
   const best = bestOf(named);
   // Some servers list their complaints under the names of the fields.
-  const complaint =
-    best !== undefined && best.rank > 3
-      ? undefined
-      : membersOf(anyMember, json.slice(0, 500)).find(isComplaint);
+  const isSettled =
+    best !== undefined &&
+    !(best.isInList && fieldName.test(best.key)) &&
+    (best.rank > 3 || causeMember.test(json));
+  const complaint = isSettled ? undefined : membersOf(anyMember, json.slice(0, 500)).find(isComplaint);
   if (complaint !== undefined)
     return withField(complaint.text, fieldAround(json, complaint.index) || complaint.key);
   if (best === undefined) return '';
@@ -119,13 +122,13 @@ const reasonInPage = (page: string): string => {
   return reason === undefined ? phrase : `${phrase} — ${reason}`;
 };
 
-/** What follows the closing brace of an object. Empty for markup, and for an object that is cut off. */
+/** What follows an object, or the last object of a list. Empty for markup, and for an object that is cut off. */
 export const textAfterObject = (body: string): string => {
   if (!body.startsWith('{')) return '';
   let depth = 0;
   for (const { 0: brace, index } of body.matchAll(/[{}]/g)) {
     depth += brace === '{' ? 1 : -1;
-    if (depth === 0) return body.slice(index + 1);
+    if (depth === 0 && !/^,\s*\{/.test(body.slice(index + 1, index + 10))) return body.slice(index + 1);
   }
   return '';
 };
