@@ -120,6 +120,22 @@ it.each<[string, () => string]>([
   await expectWholeIds(await stage.open(pathOf()));
 });
 
+it('shows the last digits of long ids on bars of any width', async () => {
+  const page = await stage.open('/threads/line?threadId=untyped');
+  await expectShown(page.locator('.run-bar-label').first());
+  const cut: string[] = [];
+  const labels: string[] = [];
+  // The running task's bar fills most of the timeline, so a narrow timeline shortens its id.
+  for (let width = 70; width <= 200; width += 1) {
+    await page.evaluate(`document.querySelector('.timeline-frame').style.width = '${width}px'`);
+    await page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
+    labels.push(...(await page.locator('.run-bar-label').allTextContents()));
+    cut.push(...(await page.evaluate<string[]>(cutIds)).map((text) => `${width}: ${text}`));
+  }
+  expect(labels).toContainEqual(expect.stringContaining('…'));
+  expect(cut).toEqual([]);
+});
+
 it('shows the last digits of long ids on the palette', async () => {
   const page = await stage.open('/queues');
   await expectShown(page.getByRole('link', { name: 'orders' }));

@@ -168,7 +168,8 @@ const minBarWidth = 1.5;
 const barGap = 1;
 const minLabelWidth = 52;
 const labelPadding = 10;
-const labelDigitWidth = 6.6;
+/** A character of the font is 6.6 pixels wide, and browsers that hint fonts round that up. */
+const labelDigitWidth = 7;
 const maxRadius = 3;
 
 /** A bar has a minimum width, but does not cover the next bar unless the runs overlap. */
