@@ -1,5 +1,6 @@
 // @slow It follows a long path in a browser.
 import { readFile } from 'node:fs/promises';
+import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { makeDead } from '@spool/test-bed/support/operation-calls.js';
@@ -176,6 +177,8 @@ describe('the recovery from a bad deploy', () => {
     await expectCount(buttons, 0);
     await calls.fail(await takeBoth(0), failure);
     await expectShown(page.getByText('Stopped: all 2 died again'));
+    // The console takes the same call within half a second for a double click, and drops it.
+    await pause(500);
     await page.getByRole('button', { name: 'Restart the 2 that died and go on' }).click();
     for (const payload of [0, 1]) await calls.complete(await takeBoth(payload));
     // The canary has five tasks, so the sixth is restarted only once the fifth has completed.
