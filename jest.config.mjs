@@ -1,8 +1,8 @@
 // @ts-check
 import { swcOptions } from './tools/testing/jest/source-hooks.mjs';
-import { subjects } from './tools/testing/parts.mjs';
+import { generatedFolders, subjects } from './tools/testing/parts.mjs';
 import { readTestServers } from './tools/testing/test-run.mjs';
-import { findPresentServers } from './tools/testing/test-servers.mjs';
+import { findPresentServers } from './tools/testing/find-test-servers.mjs';
 
 /**
  * One configuration for every project: ES modules, compiled by SWC, libraries read from their sources. A project that
@@ -18,7 +18,7 @@ const common = {
     '^@spool/(client|contracts|thread-engine)$': '<rootDir>/libs/$1/src/index.ts',
   },
   transform: { '^.+\\.ts$': ['@swc/jest', swcOptions] },
-  modulePathIgnorePatterns: ['<rootDir>/.*/dist/', '<rootDir>/dist/', '<rootDir>/.nx/', '<rootDir>/.data/'],
+  modulePathIgnorePatterns: [generatedFolders],
 };
 
 const shared = { ...common, runtime: '<rootDir>/tools/testing/jest/shared-runtime.mjs' };

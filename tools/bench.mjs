@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { formatDocument, prepareProject } from './build/prepare.mjs';
 import { startDisposableDatabase } from './private-database/disposable-database.mjs';
-import { findTestServers } from './private-database/find-server.mjs';
+import { findTestServers } from './testing/find-test-servers.mjs';
 import { listenForStop, runVisibly } from './system/processes.mjs';
 import { startSeekdb } from './testing/seekdb/server.mjs';
 

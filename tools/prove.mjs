@@ -3,10 +3,11 @@ import './system/system-check.mjs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { formatDocument, prepareProject } from './build/prepare.mjs';
-import { findTestServers } from './private-database/find-server.mjs';
+import { findTestServers } from './testing/find-test-servers.mjs';
 import { listenForStop, runVisibly } from './system/processes.mjs';
 import { readGivenSeed } from './testing/seed.mjs';
 import { makeTestDirectory, removeTestDirectory } from './testing/test-directory.mjs';
+import { preparedFolders, prepareServer } from './testing/test-servers.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const project = path.join(root, 'prove');
@@ -19,10 +20,17 @@ const { signal } = stop;
 await prepareProject(root, project, { signal, hasOwnPackages: false });
 const directory = makeTestDirectory();
 try {
-  const kinds =
-    process.env['SPOOL_PROVE_SERVERS'] ?? (await findTestServers()).map(({ kind }) => kind).join(',');
+  const servers = await findTestServers();
+  const kinds = process.env['SPOOL_PROVE_SERVERS'] ?? servers.map(({ kind }) => kind).join(',');
+  for (const server of servers.filter(({ kind }) => kinds.includes(kind)))
+    await prepareServer(server, directory);
   const program = ['--enable-source-maps', path.join(project, 'dist', 'main.js'), ...options];
-  const environment = { ...process.env, TMPDIR: directory, SPOOL_PROVE_SERVERS: kinds };
+  const environment = {
+    ...process.env,
+    ...preparedFolders(directory),
+    TMPDIR: directory,
+    SPOOL_PROVE_SERVERS: kinds,
+  };
   const code = await runVisibly(process.execPath, program, { cwd: root, environment, signal });
   await formatDocument(root, path.join('docs', 'reliability.md'), signal);
   process.exitCode = signal.aborted ? stop.exitCode() : code;

@@ -147,10 +147,26 @@ async function ensureBuild(root, { signal, projects }) {
   rmSync(record, { force: true });
   const nx = path.join(root, 'node_modules', '.bin', 'nx');
   const selection = projects === undefined ? [] : ['-p', ...projects];
-  await runQuietly(nx, ['run-many', '-t', 'build', ...selection], { cwd: root, signal });
+  await runQuietly(nx, ['run-many', '-t', 'build', ...selection], { cwd: root, signal }).catch((error) => {
+    throw explainBuildFailure(error);
+  });
   mkdirSync(path.dirname(record), { recursive: true });
   if (projects === undefined) writeFileSync(record, sources);
   console.log(`Build: done in ${secondsSince(startedAt)} s`);
+}
+
+/**
+ * Nx obeys the `.gitignore` of every folder above an unpacked archive. A home folder whose settings are kept in git often
+ * ignores `*`, and Nx then crashes on a workspace without files.
+ *
+ * @param {unknown} error
+ */
+export function explainBuildFailure(error) {
+  if (!String(error).includes("(reading 'allWorkspaceFiles')")) return error;
+  const advice =
+    'The build finds no files, probably because a .gitignore in a folder above Spool ignores them. ' +
+    "Run `git init` in Spool's folder, or move that folder elsewhere.";
+  return new Error(`${String(error)}\n${advice}`, { cause: error });
 }
 
 /** @param {string} root */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { isNodeSupported } from '../system/system-check.mjs';
-import { isInstalled } from './prepare.mjs';
+import { explainBuildFailure, isInstalled } from './prepare.mjs';
 
 describe('isNodeSupported', () => {
   it.each([
@@ -46,5 +46,17 @@ describe('isInstalled', () => {
   it('detects another version', () => {
     const older = { ...installed.packages, 'node_modules/nx': { version: '24.0.5', integrity: 'sha512-b' } };
     expect(isInstalled(wanted, { packages: older })).toBe(false);
+  });
+});
+
+describe('explainBuildFailure', () => {
+  it('names a .gitignore above the folder when Nx finds no files', () => {
+    const crash = new Error(" NX   Cannot read properties of undefined (reading 'allWorkspaceFiles')");
+    expect(String(explainBuildFailure(crash))).toMatch(/allWorkspaceFiles.*\.gitignore.*git init/s);
+  });
+
+  it('leaves any other failure as it is', () => {
+    const failure = new Error('Unexpected token');
+    expect(explainBuildFailure(failure)).toBe(failure);
   });
 });

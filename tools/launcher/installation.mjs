@@ -2,6 +2,7 @@
 import { accessSync, constants, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { usePrivateDatabase } from '../private-database/private-database.mjs';
+import { findSocketProblem } from '../private-database/server-socket.mjs';
 
 /**
  * @typedef {object} Installation
@@ -22,6 +23,15 @@ export const namesDatabase = ({ environment }) =>
 /** @param {Installation} installation */
 export const hasPrivateDatabase = (installation) =>
   existsSync(path.join(dataDirectoryOf(installation), 'database', 'credentials.json'));
+
+/**
+ * @param {Installation} installation
+ * @returns {Promise<string | undefined>} why the private database cannot run in its folder, and what to do
+ */
+export const findFolderProblem = async (installation) =>
+  namesDatabase(installation)
+    ? undefined
+    : findSocketProblem(path.join(dataDirectoryOf(installation), 'database'));
 
 /**
  * Starts or joins the private database, unless the settings name another.

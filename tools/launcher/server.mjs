@@ -2,7 +2,7 @@
 import '../system/system-check.mjs';
 import { listenForStop } from '../system/processes.mjs';
 import { findPortProblem, runApi, runProgram } from './api-process.mjs';
-import { namesDatabase, openInstallation } from './installation.mjs';
+import { findFolderProblem, namesDatabase, openInstallation } from './installation.mjs';
 import { whenStarterEnds } from './starter.mjs';
 
 /** @param {string} message */
@@ -45,7 +45,8 @@ export async function runServer(installation, prepare = async () => {}) {
   signal.addEventListener('abort', () => report('Stopping; the data is kept.'), { once: true });
   whenStarterEnds(() => process.kill(process.pid, 'SIGTERM'));
   const { HOST: host, PORT: port } = installation.environment;
-  const problem = await findPortProblem(host || '127.0.0.1', port || '3000');
+  const problem =
+    (await findPortProblem(host || '127.0.0.1', port || '3000')) ?? (await findFolderProblem(installation));
   if (problem !== undefined) {
     console.error(problem);
     return 1;

@@ -2,9 +2,7 @@
  * Finds the package manager that started this process, and notices its end. npm passes SIGTERM on only to the shell that
  * runs its command. Dash then ends without passing it on, and the command would run for ever.
  */
-import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
-import { identifyProcess, isAlive } from '../system/processes.mjs';
+import { describeProcess, identifyProcess, isStillAlive } from '../system/process-identity.mjs';
 
 /** @typedef {{ pid: number, command: string }} Ancestor */
 
@@ -38,30 +36,10 @@ export function startersAmong(ancestors) {
   return chain.slice(0, starters);
 }
 
-/**
- * @param {number} pid
- * @returns {{ parent: number, command: string } | undefined} undefined where the system does not tell
- */
-function describe(pid) {
-  if (!existsSync('/proc/self/stat')) {
-    const { stdout } = spawnSync('ps', ['-ww', '-o', 'ppid=', '-o', 'args=', '-p', String(pid)], {
-      encoding: 'utf8',
-    });
-    const [, parent, command] = /^\s*(\d+) +(.*)/s.exec(stdout ?? '') ?? [];
-    return command === undefined ? undefined : { parent: Number(parent), command: command.trim() };
-  }
-  try {
-    const parent = Number(/^PPid:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]);
-    return { parent, command: readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ').trim() };
-  } catch {
-    return undefined;
-  }
-}
-
 /** @returns {Generator<Ancestor>} */
 function* readAncestors() {
   for (let pid = process.ppid; pid > 0;) {
-    const found = describe(pid);
+    const found = describeProcess(pid);
     if (found === undefined) return;
     yield { pid, command: found.command };
     pid = found.parent;
@@ -78,7 +56,7 @@ export function whenStarterEnds(onEnd) {
   const starters = startersAmong(readAncestors()).map((pid) => identifyProcess(pid));
   if (starters.length === 0) return;
   const timer = setInterval(() => {
-    if (starters.every((identity) => identity !== undefined && isAlive(identity))) return;
+    if (starters.every((identity) => identity !== undefined && isStillAlive(identity))) return;
     clearInterval(timer);
     onEnd();
   }, watchIntervalMs).unref();

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { startSeekdb } from '../testing/seekdb/server.mjs';
 import { createData } from './create-data.mjs';
-import { findTestServers } from './find-server.mjs';
+import { findTestServers } from '../testing/find-test-servers.mjs';
 import { killServer, startServer, stopServer } from './server-process.mjs';
 import { compareVersions } from './server-versions.mjs';
 

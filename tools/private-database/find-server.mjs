@@ -15,7 +15,6 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, realpathSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { unpackedEnvironment, unpackPackages } from '../system/debian-packages.mjs';
 import { withExclusiveLock } from '../system/processes.mjs';
 import { nameOf, upgradeOf } from './server-versions.mjs';
@@ -36,9 +35,6 @@ const packageSets = {
   mariadb: [['mariadb-server-core'], ['mariadb-server-core-10.6']],
   mysql: [['mysql-server-core'], ['mysql-server-core-8.0']],
 };
-
-/** `npm start` and the tests share one unpacked server. */
-const unpackedServer = fileURLToPath(new URL('../../.data/database/server', import.meta.url));
 
 /**
  * Parses the output of `mysqld --version`. The name of the binary is not reliable: Debian's `mysqld` is a link to
@@ -163,17 +159,4 @@ export function unpackServer(root, { kinds = serverKinds, onUnfit, unpack = unpa
     renameSync(offer, root);
     return findUnpackedServer(root);
   });
-}
-
-/**
- * The servers for tests: those that `SPOOL_TEST_MYSQLD` and `SPOOL_MYSQLD` name and those installed, at most one of
- * each kind; without any, an unpacked one.
- *
- * @returns {Promise<DatabaseServer[]>} MariaDB first
- */
-export async function findTestServers() {
-  const servers = findServers({ named: [process.env['SPOOL_TEST_MYSQLD'], process.env['SPOOL_MYSQLD']] });
-  if (servers.length > 0) return servers.sort((left, right) => left.kind.localeCompare(right.kind));
-  const unpacked = await unpackServer(path.normalize(unpackedServer));
-  return unpacked === undefined ? [] : [unpacked];
 }

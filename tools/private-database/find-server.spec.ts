@@ -1,4 +1,4 @@
-import { chmod, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, mkdtemp, realpath, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
@@ -7,7 +7,8 @@ import { findServers, inspectServer, parseServerVersion, serverCandidates } from
 let folder: string;
 
 beforeEach(async () => {
-  folder = await mkdtemp(path.join(tmpdir(), 'spool-servers-'));
+  // A found server has its real path, and the temporary folder of macOS is behind a link.
+  folder = await realpath(await mkdtemp(path.join(tmpdir(), 'spool-servers-')));
 });
 
 afterEach(() => rm(folder, { recursive: true, force: true }));
@@ -47,7 +48,8 @@ describe('findServers', () => {
     await writeFile(broken, '#!/bin/sh\necho "libaio.so.1: cannot open" >&2; exit 127\n', { mode: 0o755 });
     const causes: string[] = [];
     findServers({ searchPath: folder, onUnfit: (cause) => causes.push(cause) });
-    expect(causes).toEqual([
+    // The machine may have an unfit server of its own.
+    expect(causes.filter((cause) => cause.startsWith(folder))).toEqual([
       `${broken} does not run as a server. libaio.so.1: cannot open`,
       `${old} is MySQL 5.7.44, which is too old: Spool needs MySQL 8.0.21 or newer.`,
     ]);

@@ -12,9 +12,10 @@ import {
 } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { identifyProcess, isAlive, withExclusiveLock } from '../system/processes.mjs';
+import { identifyProcess, isAlive, isStillAlive } from '../system/process-identity.mjs';
+import { withExclusiveLock } from '../system/processes.mjs';
 import { chooseServer, noteServer } from './choose-server.mjs';
-import { isGreeting, startServer, stopServer } from './server-process.mjs';
+import { isGreeting, isInDoubt, startServer, stopServer } from './server-process.mjs';
 import { nameOf } from './server-versions.mjs';
 
 /** @typedef {import('./server-process.mjs').RunningServer} RunningServer */
@@ -51,6 +52,12 @@ export async function usePrivateDatabase(dataDirectory, { report, signal }) {
     const last = await endWatch();
     await withExclusiveLock(lock, async () => {
       if (removeUser(directory, user) > 0) return;
+      if (isInDoubt(last)) {
+        report(
+          `The private database still runs: Spool cannot tell whether process ${last.pid} is its server.`,
+        );
+        return;
+      }
       await stopServer(last);
       rmSync(path.join(directory, 'running.json'), { force: true });
     });
@@ -107,7 +114,8 @@ async function findRunning(directory) {
   const running = /** @type {RunningServer} */ (JSON.parse(readFileSync(file, 'utf8')));
   if (!isAlive(running.identity)) return undefined;
   if (await isGreeting(running.port)) return running;
-  // The server is starting or stopping. Two servers must never run over the same data.
+  // The server is starting or stopping, and two servers must never run over the same data. A process in doubt gets no
+  // signal. If it is the server after all, its lock on the data keeps the next server out.
   await stopServer(running);
   return undefined;
 }
@@ -158,7 +166,7 @@ function keepRunning(server, { restart, report }) {
 
   const watch = async () => {
     while (!end.signal.aborted) {
-      if (isAlive(current.identity)) await pause(watchIntervalMs);
+      if (isStillAlive(current.identity)) await pause(watchIntervalMs);
       else await restartOnce();
     }
     return current;

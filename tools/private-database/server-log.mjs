@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs';
+import { socketAdvice } from './server-socket.mjs';
 
 const shownLines = 4;
 
 /** @type {readonly (readonly [RegExp, string])[]} */
 const remedies = [
+  [/Bind on unix socket: Operation not (supported|permitted)/i, socketAdvice],
   [/No space left|Disk (is )?full|error(no)?:? 28\b/i, 'The disk is full.'],
   [
     /Permission denied|error(no)?:? 13\b/i,

@@ -4,7 +4,6 @@ import {
   closeSync,
   existsSync,
   mkdirSync,
-  mkdtempSync,
   openSync,
   readFileSync,
   rmSync,
@@ -12,12 +11,12 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { connect } from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { identifyProcess, isAlive } from '../system/processes.mjs';
+import { errorCode, identifyProcess, isStillAlive, stateOfProcess } from '../system/process-identity.mjs';
 import { commonOptions, createData } from './create-data.mjs';
 import { causeInLog } from './server-log.mjs';
+import { chooseSocketPath, removeSocketFolder } from './server-socket.mjs';
 import { findFreePort } from '../system/free-port.mjs';
 
 /** @typedef {import('./find-server.mjs').DatabaseServer} DatabaseServer */
@@ -45,6 +44,9 @@ const startTimeoutMs = 600_000;
 const stopTimeoutMs = 120_000;
 const greetingTimeoutMs = 2_000;
 const maxPortAttempts = 5;
+
+/** The ids of the servers that this process has started, until they end. @type {Set<number | undefined>} */
+const children = new Set();
 
 /** A commit is on disk before the server acknowledges it; the sizes suit a laptop. */
 const settings = [
@@ -111,13 +113,20 @@ export async function startServer(
 }
 
 /**
+ * Whether the server's id belongs to some process, and nothing proves that this process is the server. Such a process
+ * gets no signal.
+ *
+ * @param {RunningServer} running
+ */
+export const isInDoubt = ({ identity, pid }) => !children.has(pid) && stateOfProcess(identity) === 'unknown';
+
+/**
  * Ends a server in an orderly way and waits for its end.
  *
  * @param {RunningServer} running
  */
 export async function stopServer(running) {
-  send(running, 'SIGTERM');
-  await waitForEnd(running);
+  await endWith('SIGTERM', running);
   await killServer(running);
 }
 
@@ -127,24 +136,25 @@ export async function stopServer(running) {
  * @param {RunningServer} running
  */
 export async function killServer(running) {
-  send(running, 'SIGKILL');
-  await waitForEnd(running);
-  const folder = path.dirname(running.socket);
-  if (path.basename(folder).startsWith(socketFolderPrefix)) rmSync(folder, { recursive: true, force: true });
+  await endWith('SIGKILL', running);
+  removeSocketFolder(running.socket);
 }
 
 /**
- * @param {RunningServer} running
  * @param {NodeJS.Signals} signal
+ * @param {RunningServer} running
  */
-function send({ identity, pid }, signal) {
-  if (isAlive(identity)) process.kill(pid, signal);
-}
-
-/** @param {RunningServer} running */
-async function waitForEnd({ identity }) {
+async function endWith(signal, { identity, pid }) {
+  const state = stateOfProcess(identity);
+  if (state === 'ended' || (state === 'unknown' && !children.has(pid))) return;
+  try {
+    process.kill(pid, signal);
+  } catch (error) {
+    // The server may have ended since the look at its state.
+    if (errorCode(error) !== 'ESRCH') throw error;
+  }
   const deadline = Date.now() + stopTimeoutMs;
-  while (isAlive(identity) && Date.now() < deadline) await wait(pollMs);
+  while (isStillAlive(identity) && Date.now() < deadline) await wait(pollMs);
 }
 
 /** @param {string} file */
@@ -152,22 +162,6 @@ function readPid(file) {
   if (!existsSync(file)) return undefined;
   const pid = Number.parseInt(readFileSync(file, 'utf8'), 10);
   return Number.isInteger(pid) ? pid : undefined;
-}
-
-/** The operating system limits a socket path to 104 to 108 bytes, with a closing zero. */
-const maxSocketPathBytes = 100;
-const socketFolderPrefix = 'spool-socket-';
-
-/**
- * The path of the server's socket: in the server's folder, or in a temporary folder when that path is too long.
- *
- * @param {string} directory
- */
-function chooseSocketPath(directory) {
-  const beside = path.join(directory, 'server.sock');
-  if (Buffer.byteLength(beside) <= maxSocketPathBytes) return beside;
-  const short = tmpdir().length < maxSocketPathBytes / 2 ? tmpdir() : '/tmp';
-  return path.join(mkdtempSync(path.join(short, socketFolderPrefix)), 'server.sock');
 }
 
 /**
@@ -203,6 +197,8 @@ function launch(server, files, { port, socket }, options) {
   let hasEnded = false;
   child.once('error', () => (hasEnded = true));
   child.once('exit', () => (hasEnded = true));
+  children.add(child.pid);
+  child.once('exit', () => children.delete(child.pid));
   child.unref();
   return { pid: child.pid, hasEnded: () => hasEnded };
 }

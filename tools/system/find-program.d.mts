@@ -19,5 +19,11 @@ export function findPackageFile(wanted: { file: string; packages: readonly strin
 /** The paths of a possibly installed program, in order of preference; `searchPath` is the environment's PATH. */
 export function programCandidates(name: string, searchPath: string): string[];
 
-/** The browser for the tests. Throws an error that says how to get one. */
-export function findBrowser(root: string, report: (message: string) => void): Promise<string>;
+/** The folder of all that the tests unpack. */
+export const programCache: string;
+
+/** The folder that these packages are unpacked into. */
+export function folderOfPackages(packages: readonly string[]): string;
+
+/** Unpacks packages into their folder, once for all processes; undefined when the system does not offer them. */
+export function unpackOnce(packages: readonly string[]): Promise<string | undefined>;

@@ -1,5 +1,5 @@
 /**
- * Finds the programs that tests run for real, such as a proxy or a browser: installed ones, else the distribution's
+ * Finds the programs that tests run for real, such as a proxy or curl: installed ones, else the distribution's
  * packages, unpacked into a folder of the repository without administrator rights and without changing the system.
  *
  * @typedef {object} FoundProgram
@@ -7,14 +7,16 @@
  * @property {string | undefined} root the folder that its packages were unpacked into; undefined when it is installed
  * @property {NodeJS.ProcessEnv} environment the environment to start it with
  */
-import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { unpackedEnvironment, unpackPackages } from './debian-packages.mjs';
 import { withExclusiveLock } from './processes.mjs';
 
-const cache = fileURLToPath(new URL('../../node_modules/.cache/spool-programs', import.meta.url));
+/** The folder of all that the tests unpack. */
+export const programCache = fileURLToPath(
+  new URL('../../node_modules/.cache/spool-programs', import.meta.url),
+);
 
 /** Folders that distributions use without adding them to everybody's PATH. */
 const systemFolders = ['/usr/local/sbin', '/usr/sbin', '/sbin'];
@@ -34,14 +36,17 @@ export function programCandidates(name, searchPath) {
 const installAdvice = (packages) =>
   `install ${packages.join(' and ')}, or run on Debian or Ubuntu, where the packages are unpacked`;
 
+/** @param {readonly string[]} packages */
+export const folderOfPackages = (packages) => path.join(programCache, packages.join('+'));
+
 /**
  * Unpacks packages into the cache, once for all processes.
  *
  * @param {readonly string[]} packages
  * @returns {Promise<string | undefined>} the folder; undefined when the system does not offer the packages
  */
-async function unpackOnce(packages) {
-  const root = path.join(cache, packages.join('+'));
+export async function unpackOnce(packages) {
+  const root = folderOfPackages(packages);
   return withExclusiveLock(`${root}.lock`, async () =>
     existsSync(root) || unpackPackages(root, [packages]) ? root : undefined,
   );
@@ -76,98 +81,10 @@ export async function findProgram({ name, packages }) {
   if (installed !== undefined) return { path: installed, root: undefined, environment: process.env };
   const root = await unpackOnce(packages);
   const unpacked = unpackedFolders
-    .map((folder) => path.join(root ?? cache, folder, name))
+    .map((folder) => path.join(root ?? programCache, folder, name))
     .find((file) => existsSync(file));
   if (root !== undefined && unpacked !== undefined) {
     return { path: unpacked, root, environment: unpackedEnvironment(root) };
   }
   throw new Error(`The program ${name} is not on this machine: ${installAdvice(packages)}.`);
-}
-
-/** The headless shell comes first: it has no window of its own to draw, and takes two thirds of the processor time. */
-const browserNames = [
-  'chromium-headless-shell',
-  'chromium',
-  'chromium-browser',
-  'google-chrome',
-  'google-chrome-stable',
-  'chrome',
-];
-const macBrowsers = [
-  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  '/Applications/Chromium.app/Contents/MacOS/Chromium',
-];
-const downloadTimeoutMs = 240_000;
-const versionTimeoutMs = 30_000;
-
-const browserAdvice = `The browser tests need Chromium or Chrome, and none runs on this machine. Do one of these:
-  1. install it: the package chromium-headless-shell or chromium, or Google Chrome
-  2. set CHROME_PATH=/path/to/chrome
-  3. download one with Playwright: npx playwright-core install --with-deps chromium`;
-
-/** @param {string} browser */
-function isWorkingBrowser(browser) {
-  if (!existsSync(browser)) return false;
-  return spawnSync(browser, ['--version'], { stdio: 'ignore', timeout: versionTimeoutMs }).status === 0;
-}
-
-/**
- * @param {string} command
- * @param {string[]} options
- */
-function runInstaller(command, options) {
-  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
-  spawnSync(command, options, { stdio: 'ignore', timeout: downloadTimeoutMs, env });
-}
-
-function findInstalledBrowser() {
-  const folders = (process.env['PATH'] ?? '').split(path.delimiter).filter((folder) => folder !== '');
-  const candidates = browserNames.flatMap((name) => folders.map((folder) => path.join(folder, name)));
-  return [...candidates, ...macBrowsers].find(isWorkingBrowser);
-}
-
-/**
- * @param {string} root the repository
- * @param {(message: string) => void} report
- */
-async function downloadBrowser(root, report) {
-  const { chromium } = await import('playwright-core');
-  if (isWorkingBrowser(chromium.executablePath())) return chromium.executablePath();
-  report('Browser: none is installed, downloading one with Playwright');
-  const client = path.join(root, 'node_modules', 'playwright-core', 'cli.js');
-  runInstaller(process.execPath, [client, 'install', '--no-shell', 'chromium']);
-  return isWorkingBrowser(chromium.executablePath()) ? chromium.executablePath() : undefined;
-}
-
-/** @param {(message: string) => void} report */
-function installBrowser(report) {
-  if (process.getuid?.() !== 0 || !existsSync('/etc/debian_version')) return undefined;
-  report('Browser: installing a package');
-  runInstaller('apt-get', ['update']);
-  for (const name of ['chromium-headless-shell', 'chromium']) {
-    runInstaller('apt-get', ['install', '-y', '--no-install-recommends', name]);
-    const found = findInstalledBrowser();
-    if (found !== undefined) return found;
-  }
-  return undefined;
-}
-
-/**
- * The browser for the tests: `CHROME_PATH`, else an installed one, else Playwright's, else, for root on Debian or
- * Ubuntu, the package.
- *
- * @param {string} root the repository
- * @param {(message: string) => void} report
- * @returns {Promise<string>} its path
- * @throws an error that says how to get one
- */
-export async function findBrowser(root, report) {
-  const named = process.env['CHROME_PATH'] ?? '';
-  if (named !== '') {
-    if (isWorkingBrowser(named)) return named;
-    throw new Error(`CHROME_PATH=${named} does not run.\n${browserAdvice}`);
-  }
-  const found = findInstalledBrowser() ?? (await downloadBrowser(root, report)) ?? installBrowser(report);
-  if (found === undefined) throw new Error(browserAdvice);
-  return found;
 }

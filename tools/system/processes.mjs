@@ -1,10 +1,11 @@
-/** Child processes, the identity of processes, locks between processes, and signals that stop this process. */
+/** Child processes, locks between processes, and signals that stop this process. */
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { linkSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { linkSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
+import { errorCode, identifyProcess, isAlive, readText } from './process-identity.mjs';
 
 const killAfterMs = 5_000;
 const lockPollMs = 100;
@@ -103,76 +104,6 @@ export function runVisibly(command, options, { cwd, environment = process.env, s
     });
     child.once('exit', (code) => finish(code ?? 1));
   });
-}
-
-/**
- * The code of a system error, such as `EEXIST`. Under Jest a system error comes from another realm and is no instance
- * of `Error`, so the class is not checked.
- *
- * @param {unknown} error
- * @returns {unknown}
- */
-const errorCode = (error) =>
-  typeof error === 'object' && error !== null && 'code' in error ? error.code : undefined;
-
-/**
- * @param {string} file
- * @returns {string} empty when the file cannot be read
- */
-function readText(file) {
-  try {
-    return readFileSync(file, 'utf8').trim();
-  } catch {
-    return '';
-  }
-}
-
-/** @param {number} pid */
-function acceptsSignals(pid) {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch (error) {
-    return errorCode(error) === 'EPERM';
-  }
-}
-
-/** @param {number} pid */
-function countThreads(pid) {
-  try {
-    return readdirSync(`/proc/${pid}/task`).length;
-  } catch {
-    return 0;
-  }
-}
-
-/**
- * A text that identifies a process among all processes with the same id: after a crash, and in a container whose
- * processes have the same few ids at every start, an id alone may belong to another process. Without `/proc` the text
- * is the id.
- *
- * @param {number} pid
- * @returns {string | undefined} undefined when the process does not exist or is a zombie
- */
-export function identifyProcess(pid) {
-  if (!acceptsSignals(pid)) return undefined;
-  const stat = readText(`/proc/${pid}/stat`);
-  if (stat === '') return String(pid);
-  // The name of the command, in parentheses, may contain spaces.
-  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  const [state, startTicks] = [fields[0], fields[19]];
-  // A zombie holds its files and ports until its last thread has ended.
-  if (state === 'X' || (state === 'Z' && countThreads(pid) <= 1)) return undefined;
-  return `${pid}:${startTicks}:${readText('/proc/sys/kernel/random/boot_id')}`;
-}
-
-/**
- * Whether a process still runs.
- *
- * @param {string} identity a result of `identifyProcess`
- */
-export function isAlive(identity) {
-  return identifyProcess(Number.parseInt(identity, 10)) === identity;
 }
 
 /**

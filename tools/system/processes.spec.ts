@@ -6,7 +6,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { findPortProblem } from '../launcher/api-process.mjs';
-import { identifyProcess, isAlive, withExclusiveLock } from './processes.mjs';
+import { identifyProcess, isAlive, stateOfProcess } from './process-identity.mjs';
+import { withExclusiveLock } from './processes.mjs';
 
 let folder: string;
 let lock: string;
@@ -73,6 +74,12 @@ describe('identifyProcess', () => {
 
   it('differs from that of a later process with the same id', () => {
     expect(isAlive(`${process.pid}:1:another-boot`)).toBe(false);
+  });
+
+  it('is in doubt about an id without a start time, unless no process has that id', () => {
+    expect(stateOfProcess(String(process.pid))).toBe('unknown');
+    expect(isAlive(String(process.pid))).toBe(true);
+    expect(stateOfProcess(String(Number.parseInt(deadIdentity(), 10)))).toBe('ended');
   });
 
   it('does not match a process that has ended', () => {

@@ -25,7 +25,8 @@ if (!isNodeSupported(process.versions.node)) {
 
 if (process.platform === 'win32') {
   console.error(
-    'The Spool server runs on Linux and macOS. On Windows, use WSL, or Compose with docker/compose.yaml.',
+    'The Spool server runs on Linux and macOS. On Windows, use WSL and clone Spool into the Linux home folder (~), ' +
+      'or use Compose with docker/compose.yaml.',
   );
   process.exit(1);
 }

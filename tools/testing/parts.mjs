@@ -1,3 +1,14 @@
+import { fileURLToPath } from 'node:url';
+
+/** Jest puts `<rootDir>` into a regular expression as it is, and a folder may be named `c++` or `spool (1)`. */
+const rootPattern = fileURLToPath(new URL('../..', import.meta.url)).replaceAll(
+  /[$()*+.?[\\\]^{|}]/g,
+  '\\$&',
+);
+
+/** The folders in which Jest looks for neither tests nor packages, as a regular expression. */
+export const generatedFolders = `^${rootPattern}(.*/dist|dist|\\.nx|\\.data)/`;
+
 /** The tests against a running Spool, to which the kind of the database server makes no difference. */
 export const subjects = {
   api: [

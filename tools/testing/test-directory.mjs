@@ -1,17 +1,18 @@
 /** The folder of one test run, with its databases and the temporary files of its tests. */
+import { randomUUID } from 'node:crypto';
 import {
   accessSync,
   constants,
   mkdtempSync,
-  readFileSync,
   readdirSync,
+  realpathSync,
   rmSync,
   statfsSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { identifyProcess, isAlive } from '../system/processes.mjs';
+import { describeProcess, identifyProcess, isAlive, readText } from '../system/process-identity.mjs';
 
 const memoryFolder = '/dev/shm';
 const neededBytes = 4 * 1024 ** 3;
@@ -40,27 +41,51 @@ export function removeTestDirectory(directory) {
   for (const file of files.filter((name) => path.basename(name) === 'server.pid')) {
     const pid = Number.parseInt(readText(path.join(directory, file)), 10);
     // Another process may have the id by now; the command line of a server contains its folder.
-    if (pid > 0 && readText(`/proc/${pid}/cmdline`).includes(directory)) process.kill(pid, 'SIGKILL');
+    if (pid > 0 && describeProcess(pid)?.command.includes(directory) === true) process.kill(pid, 'SIGKILL');
   }
   rmSync(directory, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });
 }
 
-/** Databases in memory are faster, where the machine has enough of it. */
+/**
+ * Databases in memory are faster, where the machine has enough of it. The path has no link in it, as the temporary
+ * folder of macOS has, because programs report the real paths of their files.
+ */
 function chooseParent() {
+  const parent = [...(hasRoom(memoryFolder) ? [memoryFolder] : []), tmpdir(), '/var/tmp'].find(runsPrograms);
+  if (parent !== undefined) return realpathSync(parent);
+  throw new Error(
+    `The tests write programs into ${tmpdir()} and run them, but that folder is missing, read-only or mounted with noexec. Set TMPDIR to another folder.`,
+  );
+}
+
+/** @param {string} folder */
+function hasRoom(folder) {
   try {
-    accessSync(memoryFolder, constants.W_OK);
-    const { bavail, bsize } = statfsSync(memoryFolder);
-    return bavail * bsize >= neededBytes ? memoryFolder : tmpdir();
+    const { bavail, bsize } = statfsSync(folder);
+    return bavail * bsize >= neededBytes;
   } catch {
-    return tmpdir();
+    return false;
   }
 }
 
-/** @param {string} file */
-function readText(file) {
+/**
+ * Docker mounts `/dev/shm` with `noexec`, and hardened systems mount `/tmp` so.
+ *
+ * @param {string} folder
+ */
+function runsPrograms(folder) {
+  const probe = path.join(folder, `spool-probe-${randomUUID()}`);
   try {
-    return readFileSync(file, 'utf8');
+    writeFileSync(probe, '', { mode: 0o700, flag: 'wx' });
   } catch {
-    return '';
+    return false;
+  }
+  try {
+    accessSync(probe, constants.X_OK);
+    return true;
+  } catch {
+    return false;
+  } finally {
+    rmSync(probe, { force: true });
   }
 }

@@ -6,7 +6,7 @@ import {
   startDisposableDatabase,
   templatesVariable,
 } from '../private-database/disposable-database.mjs';
-import { findServers } from '../private-database/find-server.mjs';
+import { useOrReplace } from './find-test-servers.mjs';
 import { startSeekdb } from './seekdb/server.mjs';
 
 /** @typedef {import('../private-database/find-server.mjs').DatabaseServer} DatabaseServer */
@@ -17,7 +17,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const serverNames = { mariadb: 'MariaDB', mysql: 'MySQL' };
 
 export const serverAdvice = `The tests start a private MariaDB or MySQL server, and this machine has none. Do one of these:
-  1. install one: the package mariadb-server, or mysql-server
+  1. install one: the package mariadb-server or mysql-server, or on macOS, brew install mariadb
   2. set SPOOL_TEST_MYSQLD=/path/to/mariadbd or /path/to/mysqld`;
 
 /** A crash loses commits of these servers. Tests of durability start a server of their own. */
@@ -37,12 +37,22 @@ export const preparedFolders = (directory) => ({
 });
 
 /**
- * @param {DatabaseServer} server
+ * Creates the data that the servers of a run copy, which shows whether a server may use the run's folder.
+ *
+ * @param {DatabaseServer} found
+ * @param {string} directory
+ * @returns {Promise<DatabaseServer>} that server, or the one that replaces it
+ */
+export const prepareServer = (found, directory) =>
+  useOrReplace(found, (server) => createDataTemplate(server, preparedFolders(directory)[templatesVariable]));
+
+/**
+ * @param {DatabaseServer} found
  * @param {{ directory: string, browser?: string | undefined }} context
  */
-async function startDatabase(server, { directory, browser }) {
+async function startDatabase(found, { directory, browser }) {
   const templates = preparedFolders(directory)[templatesVariable];
-  await createDataTemplate(server, templates);
+  const server = await prepareServer(found, directory);
   const database = await startDisposableDatabase(server, {
     directory: path.join(directory, server.kind),
     options: [...testServerOptions, ...testServerOptionsOfKind[server.kind]],
@@ -106,7 +116,3 @@ export function describeCoverage(servers) {
   const advice = missing.map((name) => ` Not covered: ${name}. tools/testing/README.md says how to add it.`);
   return `Covered: ${covered}.${advice.join('')}`;
 }
-
-/** The named and the installed servers. It unpacks none. */
-export const findPresentServers = () =>
-  findServers({ named: [process.env['SPOOL_TEST_MYSQLD'], process.env['SPOOL_MYSQLD']] });

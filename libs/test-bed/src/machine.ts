@@ -20,7 +20,14 @@ const clockLibrary = `usr/lib/${architectures[process.arch] ?? process.arch}-lin
  */
 export const findClockEnvironment = async (): Promise<Readonly<Record<string, string>>> => {
   const library = await findPackageFile({ file: clockLibrary, packages: ['libfaketime'] });
-  return { LD_PRELOAD: library.path, FAKETIME_DONT_FAKE_MONOTONIC: '1', DONT_FAKE_MONOTONIC: '1' };
+  // LD_PRELOAD cannot hold a path with a space, so it has only the library's name.
+  const folders = [path.dirname(library.path), process.env['LD_LIBRARY_PATH']].filter(Boolean);
+  return {
+    LD_PRELOAD: path.basename(library.path),
+    LD_LIBRARY_PATH: folders.join(':'),
+    FAKETIME_DONT_FAKE_MONOTONIC: '1',
+    DONT_FAKE_MONOTONIC: '1',
+  };
 };
 
 /** A clock of processes that can be stepped while they run. */

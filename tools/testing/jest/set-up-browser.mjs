@@ -1,4 +1,4 @@
-import { findBrowser } from '../../system/find-program.mjs';
+import { findBrowser } from '../../system/find-browser.mjs';
 import setUpServers, { root } from './set-up-servers.mjs';
 
 export default async function setUpBrowser() {

@@ -1,7 +1,7 @@
 /** Jest's global setup for tests that need a database. */
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { findTestServers } from '../../private-database/find-server.mjs';
+import { findTestServers } from '../find-test-servers.mjs';
 import { makeTestDirectory, removeTestDirectory } from '../test-directory.mjs';
 import { environmentWithoutSettings } from '../test-run.mjs';
 import { serverAdvice, startDatabases } from '../test-servers.mjs';

@@ -3,7 +3,7 @@
  * as a process lives. It prints the port.
  */
 import { connect, createServer } from 'node:net';
-import { isAlive } from '../../system/processes.mjs';
+import { isAlive } from '../../system/process-identity.mjs';
 
 const [port = '0', identity = ''] = process.argv.slice(2);
 const watchMs = 100;

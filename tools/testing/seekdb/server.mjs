@@ -8,7 +8,7 @@ import { closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'nod
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { identifyProcess, isAlive } from '../../system/processes.mjs';
+import { identifyProcess, isAlive } from '../../system/process-identity.mjs';
 import { installSeekdb, seekdbVersion } from './install.mjs';
 
 const relayProgram = fileURLToPath(new URL('relay.mjs', import.meta.url));
