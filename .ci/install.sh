@@ -7,13 +7,14 @@ fail() {
   exit 1
 }
 
-apt_get() {
-  local sudo=()
-  [ "$(id -u)" = 0 ] || sudo=(sudo -n)
-  "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -y -qq "$@" >"$temporary/install.log" 2>&1
+as_root() {
+  if [ "$(id -u)" = 0 ]; then "$@"; else sudo -n "$@"; fi
 }
 
-apt_install() { apt_get install --no-install-recommends "$@"; }
+apt_get() { as_root env DEBIAN_FRONTEND=noninteractive apt-get -y -qq "$@" >"$temporary/install.log" 2>&1; }
+
+# Without --no-remove, apt resolves a conflict by removing what is installed, such as a contributor's MySQL.
+apt_install() { apt_get install --no-install-recommends --no-remove "$@"; }
 
 # Sets `bin` to the folder with the programs of these packages.
 conda_install() {
@@ -32,7 +33,8 @@ install_databases() {
   # The tests also unpack packages, which needs current lists.
   apt_get update || true
   command -v mariadbd >/dev/null || [ -x /usr/sbin/mariadbd ] ||
-    apt_install mariadb-server-core mariadb-client-core || fail 'MariaDB could not be installed.'
+    apt_install mariadb-server-core mariadb-client-core ||
+    echo 'MariaDB was not installed, perhaps because it conflicts with MySQL. The tests unpack it instead.'
   conda_install mysql-server=9.6.0
   export SPOOL_TEST_MYSQLD=${SPOOL_TEST_MYSQLD:-$bin/mysqld} SPOOL_TEST_REQUIRED_SERVERS=mariadb,mysql
 }
@@ -74,6 +76,11 @@ install_go() {
   command -v go >/dev/null && return
   conda_install go-nocgo=1.26.3
   PATH=$PATH:$bin
+}
+
+install_debootstrap() {
+  { as_root debootstrap --version && [ -e /usr/share/keyrings/debian-archive-keyring.gpg ]; } >/dev/null 2>&1 ||
+    apt_install debootstrap debian-archive-keyring || fail 'debootstrap could not be installed.'
 }
 
 install_seekdb_programs() {

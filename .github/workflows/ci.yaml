@@ -53,7 +53,7 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       # seekdb runs in a network namespace, which Ubuntu denies to ordinary users.
@@ -68,6 +68,22 @@ jobs:
     timeout-minutes: 5
     steps:
       - run: test '${{ needs.step.result }}' = success
+
+  # No change waits for this job: `test` does not need it.
+  macos:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: macos-15
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+          cache: npm
+      - run: brew install mariadb
+      - run: npm test
 
   image:
     runs-on: ubuntu-24.04

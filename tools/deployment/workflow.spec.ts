@@ -28,6 +28,13 @@ it('runs on Node 24, and the quick tests on Node 20 too', () => {
   });
 });
 
+it('runs the quick tests on macOS every night, outside the required check', () => {
+  const parsed = parse(workflow);
+  expect(at(parsed, 'jobs.macos.if')).toContain("'schedule'");
+  expect(at(parsed, 'jobs.macos.steps')).toContainEqual({ run: 'npm test' });
+  expect(at(parsed, 'jobs.test.needs')).toBe('step');
+});
+
 describe('The workflow of a release', () => {
   const release = read('.github/workflows/release.yaml');
   const { version } = JSON.parse(read('package.json'));
