@@ -53,23 +53,32 @@ const slowestCount = 10;
 const failureLineCount = 8;
 
 /** Settings of an installation that the shell of the run may have. */
-const installationSettings = [
-  'DATABASE_URL',
-  'SPOOL_DATABASE_PASSWORD',
-  'PORT',
-  'HOST',
-  'SPOOL_DATA_DIR',
-  'SPOOL_PUBLIC_URL',
-  'SPOOL_ADMIN_PASSWORD',
-  'SPOOL_API_KEY',
-];
+const installationSetting = /^(SPOOL_.*|OTEL_.*|DATABASE_URL|PORT|HOST|NODE_ENV)$/;
+const testSetting = /^SPOOL_(TEST_.*|PROVE_.*|MYSQLD|SCREENSHOTS)$/;
+const loopbackHosts = 'localhost,127.0.0.1,::1,[::1]';
 
-export const environmentWithoutSettings = () =>
-  Object.fromEntries(
-    Object.entries(process.env).filter(
-      ([name]) => !installationSettings.includes(name) && !name.startsWith('OTEL_'),
-    ),
+/**
+ * The environment of the tests. A proxy stays in it for the downloads of package managers, but gets no call to the
+ * servers of a test. Node's own use of a proxy is off, because it also changes how the client sends its calls.
+ *
+ * @param {NodeJS.ProcessEnv} [environment]
+ * @returns {NodeJS.ProcessEnv}
+ */
+export function environmentWithoutSettings(environment = process.env) {
+  const { NODE_USE_ENV_PROXY: _, NODE_OPTIONS: nodeOptions, ...others } = environment;
+  const kept = Object.entries(others).filter(
+    ([name]) => !installationSetting.test(name) || testSetting.test(name),
   );
+  const exempt = environment['no_proxy'] || environment['NO_PROXY'];
+  // An asterisk means every host only if it stands alone.
+  const noProxy = exempt === '*' ? exempt : [exempt, loopbackHosts].filter(Boolean).join();
+  return {
+    ...Object.fromEntries(kept),
+    ...(nodeOptions !== undefined && { NODE_OPTIONS: nodeOptions.replaceAll('--use-env-proxy', '') }),
+    no_proxy: noProxy,
+    NO_PROXY: noProxy,
+  };
+}
 
 /** @param {AbortSignal} signal */
 const withTimeout = (signal) => AbortSignal.any([signal, AbortSignal.timeout(partTimeoutMs)]);
