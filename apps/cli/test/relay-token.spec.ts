@@ -5,7 +5,8 @@ import { SignInStandIn } from '@spool/test-bed/support/sign-in-stand-in.js';
 import { createTestDatabase, forAllTests } from '@spool/test-bed/support/spool.js';
 import { Database } from '../src/relay/database.js';
 
-const folder = setUpFolder();
+// The path of a socket has at most 103 bytes on macOS, and the user's temporary folder can be longer.
+const folder = setUpFolder('/tmp');
 const shop = forAllTests(createTestDatabase, (created) => created.drop());
 
 it('sends a token in clear text only with the setting, which its error names', async () => {

@@ -77,8 +77,8 @@ export const expireLeases = async (spool: TestSpool, ids: readonly string[]): Pr
 };
 
 /** Creates a folder for all tests of a file, and deletes it after them. */
-export const setUpFolder = (): (() => string) =>
+export const setUpFolder = (parent = tmpdir()): (() => string) =>
   forAllTests(
-    () => mkdtemp(path.join(tmpdir(), 'spool-folder-')),
+    () => mkdtemp(path.join(parent, 'spool-folder-')),
     (folder) => rm(folder, { recursive: true, force: true }),
   );

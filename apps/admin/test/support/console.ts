@@ -1,4 +1,5 @@
 // @builds @spool/admin
+import { tmpdir } from 'node:os';
 import { afterEach, beforeAll, expect } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import { type Browser, chromium, type Locator, type Page } from 'playwright-core';
@@ -13,6 +14,12 @@ const browserArguments = [
   // A page lives too briefly to earn back the last compiler, and it collects less garbage with a large young heap.
   '--js-flags=--no-turbofan --no-flush-bytecode --min-semi-space-size=64 --max-semi-space-size=64',
 ];
+
+/** Chrome ends at once if its socket in the temporary folder would have too long a path. The socket adds up to 46 bytes. */
+const browserEnvironment = () => ({
+  ...process.env,
+  ...(Buffer.byteLength(tmpdir()) > 55 && { TMPDIR: '/tmp' }),
+});
 
 const desk = { width: 1280, height: 800 };
 const timeoutMs = 30_000;
@@ -88,7 +95,11 @@ class ConsoleTab {
   static async start(): Promise<ConsoleTab> {
     const executablePath = process.env['CHROME_PATH'];
     if (executablePath === undefined) throw new Error('CHROME_PATH does not name a browser.');
-    const browser = await chromium.launch({ executablePath, args: browserArguments });
+    const browser = await chromium.launch({
+      executablePath,
+      args: browserArguments,
+      env: browserEnvironment(),
+    });
     const page = await browser.newPage({
       viewport: desk,
       deviceScaleFactor: takesPictures ? 2 : 1,

@@ -21,7 +21,8 @@ it('a command starts only after the watchdog knows it, and reads its whole paylo
     forget: () => undefined,
   };
   const task: Partial<WorkerTask> = { id: '1', payload: { order: 7 }, signal: new AbortController().signal };
-  const commands = new ShellCommands(`touch '${mark}'; cat`, slowWatchdog as Watchdog);
+  const quoted = `'${mark.replaceAll("'", `'"'"'`)}'`;
+  const commands = new ShellCommands(`touch ${quoted}; cat`, slowWatchdog as Watchdog);
   expect(await commands.handle(task as WorkerTask)).toEqual({ order: 7 });
   expect(hadStarted).toEqual([false]);
   expect(existsSync(mark)).toBe(true);

@@ -1,5 +1,5 @@
 import { runInNewContext } from 'node:vm';
-import { describe, expect, it, jest } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import {
   failureOf,
   HandlerTimeoutError,
@@ -87,6 +87,11 @@ class Unnamed extends Error {}
 class Permanent extends NonRetryableError {}
 
 describe('The failure of a thrown value', () => {
+  // Each frame has the path of the repository, so a whole trace can pass the limit of a cause.
+  const { stackTraceLimit } = Error;
+  beforeAll(() => void (Error.stackTraceLimit = 1));
+  afterAll(() => void (Error.stackTraceLimit = stackTraceLimit));
+
   it('has the type, the message and the stack', () => {
     const error = new RangeError('Too far.');
     expect(failureOf(error)).toEqual({
