@@ -1,6 +1,7 @@
 // @builds @spool/cli
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { devNull, tmpdir } from 'node:os';
 import { PassThrough, Writable, type Readable } from 'node:stream';
 import { text as readText } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
@@ -57,6 +58,8 @@ const collect = (stream: Readable): (() => string) => {
 
 const startProcess = (given: readonly string[], environment: Environment): Run => {
   const child = spawn(process.execPath, [...shortLivedNodeOptions, program, ...given], {
+    // The repository may have a user's `spool.env`.
+    cwd: tmpdir(),
     env: { PATH: process.env['PATH'], ...environment },
   });
   const [stdout, stderr] = [collect(child.stdout), collect(child.stderr)];
@@ -82,7 +85,9 @@ const runHere = async (
   const [stdin, stdout, stderr] = [new PassThrough().end(input), new PassThrough(), new PassThrough()];
   const printed = Promise.all([readText(stdout), readText(stderr)]);
   const { signal } = new AbortController();
-  const code = await runProgram(given, { stdin, stdout, stderr, environment, signal, ...surroundings });
+  // This process runs in the repository, which may have a user's `spool.env`.
+  const words = ['--env-file', devNull, ...given];
+  const code = await runProgram(words, { stdin, stdout, stderr, environment, signal, ...surroundings });
   stdout.end();
   stderr.end();
   const [output, errors] = await printed;
