@@ -5,7 +5,6 @@ import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { setUpTerminal } from './support/terminal.js';
 
 const spool = setUpSpool();
-const terminal = setUpTerminal(spool);
 
 const blocks = codeBlocksOf('docs/reference/http-examples.md');
 
@@ -28,6 +27,8 @@ const parseResponse = (text: string) => {
 const token = /(?<="leaseToken": ?")\d+/g;
 
 describe('The HTTP examples', () => {
+  const terminal = setUpTerminal(spool, ['curl']);
+
   it('show the response that each request gets', async () => {
     const realTokens = new Map<string, string | undefined>();
     const requests = blocks.filter(({ code }) => code.startsWith('curl '));
@@ -48,8 +49,13 @@ describe('The HTTP examples', () => {
         realTokens.set(given, real.match(token)?.[place]);
     }
   });
+});
 
-  it('have a worker in shell that completes and fails tasks', async () => {
+// The worker needs `jq` and GNU's `timeout`, and macOS has no `timeout`.
+describe('The worker in shell @slow', () => {
+  const terminal = setUpTerminal(spool);
+
+  it('completes and fails tasks', async () => {
     const [worker = '', handler = '', commands = '', output] = blocks.slice(-4).map(({ code }) => code);
     await terminal.save('worker.sh', worker);
     await terminal.save('handler.sh', handler);
