@@ -487,7 +487,8 @@ describe('The headline of an error', () => {
     'message=',
     '&#1;',
   ])('is one short and well-formed line for a message that repeats %j', (unit) => {
-    const startedAtMs = performance.now();
+    // Processor time, because other processes on a busy machine must not count.
+    const before = process.cpuUsage();
     for (const start of ['', 'HTTP 500: {"message":"', '<html><title>', 'a b\n']) {
       const message = start + unit.repeat(100_000);
       for (const line of [
@@ -498,6 +499,7 @@ describe('The headline of an error', () => {
         expect(line).not.toMatch(/[\p{Cc}\p{Cs}]/u);
       }
     }
-    expect(performance.now() - startedAtMs).toBeLessThan(2_000);
+    const { user, system } = process.cpuUsage(before);
+    expect((user + system) / 1_000).toBeLessThan(2_000);
   });
 });
