@@ -17,6 +17,8 @@ export interface ControlRun {
   /** Whether it was detected for its own reason. */
   readonly isDetected: boolean;
   readonly detectedBy: string | null;
+  /** Why the bug could not show on this machine. */
+  readonly shortfall?: string;
   /** For each layer, a sentence about the product without this layer alone. */
   readonly layers: readonly string[];
 }
@@ -27,6 +29,8 @@ export interface StageResult {
   /** Whether the stage cannot run on this machine. */
   readonly isSkipped?: true;
   readonly findings: readonly Finding[];
+  /** What the stage needs, and could not bring about on this machine. Without a finding, the stage is then undecided. */
+  readonly shortfalls?: readonly string[];
   readonly latenciesMs?: readonly number[];
   readonly outages?: readonly Outage[];
   readonly controls?: readonly ControlRun[];
@@ -105,12 +109,12 @@ const maxUndecidedShare = 0.05;
 /** Why a stage without findings has shown nothing; null if it has shown enough. */
 export const reasonUndecided = (
   { minOperations }: Pick<Stage, 'minOperations'>,
-  { counts }: Pick<StageResult, 'counts'>,
+  { counts, shortfalls = [] }: Pick<StageResult, 'counts' | 'shortfalls'>,
 ): string | null => {
   const { operations = 0, threads = 0, undecided = 0 } = counts;
   if (operations < minOperations) return `${operations} calls instead of at least ${minOperations}`;
   if (undecided > threads * maxUndecidedShare) return `${undecided} of ${threads} threads were not decided`;
-  return null;
+  return shortfalls.length === 0 ? null : shortfalls.join('; ');
 };
 
 /** Decides what a run of a stage has shown. */

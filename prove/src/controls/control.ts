@@ -48,7 +48,8 @@ export interface Control {
     | 'backlogs'
     | 'suspects'
     | 'bursts'
-    | 'snapshot';
+    | 'snapshot'
+    | 'bookmarks';
   /** The failover that must detect it, in place of a workload. It needs MySQL. */
   readonly failover?: Failover;
   /** Set if few sequences of calls show the bug, or only a long wait does. A short run leaves it out. */

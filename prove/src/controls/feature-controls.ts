@@ -237,6 +237,18 @@ export const featureControls: readonly Control[] = [
     needsMinutes: true,
   },
   {
+    name: 'a queue with slow reads gets no bookmark',
+    layers: wrongApi(
+      'features/bookmarks/find-slow-reads.job.js',
+      'byQueue.set(queueId, new QueueBookmark());',
+      '',
+    ),
+    reason: /^bookmarks: replica \d started no read/,
+    trouble: 'none',
+    workload: 'bookmarks',
+    needsMinutes: true,
+  },
+  {
     name: 'a bookmark never goes back for the tasks of other replicas',
     layers: wrongApi('store/bookmarks/bookmarks.js', 'this.notice(firstMs);', ''),
     reason: /^stuck: another replica overlooks task/,

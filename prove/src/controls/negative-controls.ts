@@ -20,14 +20,15 @@ import { HotTraffic } from '../traffic/hot-traffic.js';
 import { checkInstallation, type Installation, type InstallationOptions } from '../installation.js';
 import { JoinTraffic } from '../traffic/join-traffic.js';
 import { BreakerTraffic, LimitedTraffic } from '../traffic/limited-traffic.js';
-import { leaveDeadEntries, underSnapshot } from '../faults/open-snapshot.js';
+import { type DeadEntries, leaveDeadEntries } from '../faults/dead-entries.js';
+import { awaitBookmarks, judgeBookmarks, underSnapshot } from '../faults/open-snapshot.js';
 import { OverrideTraffic } from '../traffic/override-traffic.js';
 import { PipelineTraffic } from '../traffic/pipeline-traffic.js';
 import { purgeWhile } from '../traffic/purges.js';
 import { pushEnvironment, PushTraffic } from '../traffic/push-traffic.js';
 import { compareWithOracle } from '../random-histories/random-histories.js';
 import { Random } from '../random.js';
-import type { ControlRun, Stage, StageContext } from '../stage.js';
+import type { ControlRun, Stage, StageContext, StageResult } from '../stage.js';
 import type { StepTraffic } from '../traffic/step-traffic.js';
 import { SuspectTraffic } from '../traffic/suspect-traffic.js';
 import { controlTraffic, onlyBursts, trafficQueues } from '../traffic/traffic-plan.js';
@@ -200,10 +201,34 @@ const runOn = async (
   return [...findings, ...others];
 };
 
-const runUnderSnapshot = (installation: Installation, seed: number): Promise<Finding[]> =>
+/** This machine does not reach the state in which a bug shows, so a miss says nothing about the checks. */
+class Shortfall extends Error {}
+
+/** Runs work under a snapshot, once the reads of a queue are so slow that it needs a bookmark. */
+const withSlowReads = (
+  installation: Installation,
+  queue: string,
+  work: (deadEntries: DeadEntries) => Promise<readonly Finding[]>,
+): Promise<readonly Finding[]> =>
   underSnapshot(installation, async () => {
-    await leaveDeadEntries(installation, ['plain']);
-    return await runOn(installation, 'none', seed);
+    const deadEntries = await leaveDeadEntries(installation, [queue]);
+    if (!deadEntries.areReadsSlow) throw new Shortfall(`reads stayed quick (${deadEntries.summary})`);
+    return await work(deadEntries);
+  });
+
+const runUnderSnapshot = (installation: Installation, seed: number): Promise<readonly Finding[]> =>
+  withSlowReads(installation, 'plain', () => runOn(installation, 'none', seed));
+
+const expectBookmarks = (installation: Installation, seed: number): Promise<readonly Finding[]> =>
+  withSlowReads(installation, 'plain', async (deadEntries) => {
+    const traffic = new Traffic(installation, new Random(seed), controlTraffic);
+    await traffic.prepare();
+    let isOver = false;
+    const [unused] = await Promise.all([
+      awaitBookmarks(installation).finally(() => (isOver = true)),
+      traffic.runWhile(() => !isOver),
+    ]);
+    return judgeBookmarks(unused, 'the usual traffic', deadEntries).findings;
   });
 
 const raceForSuspects = async (installation: Installation, seed: number): Promise<Finding[]> => {
@@ -220,9 +245,8 @@ const runQuietly = (traffic: QuietTraffic): Promise<Finding[]> => {
   return traffic.runWhile(() => performance.now() < untilMs || traffic.rest.calls.length < minQuietCalls);
 };
 
-const awaitEarlyTasks = (installation: Installation, seed: number): Promise<Finding[]> =>
-  underSnapshot(installation, async () => {
-    await leaveDeadEntries(installation, [earlyQueue]);
+const awaitEarlyTasks = (installation: Installation, seed: number): Promise<readonly Finding[]> =>
+  withSlowReads(installation, earlyQueue, async () => {
     const early = new EarlyTasks(installation, new Random(seed));
     await early.prepare();
     const untilMs = performance.now() + 2 * sliceMs;
@@ -303,6 +327,7 @@ const runModified = async (
       if (workload === 'purges')
         return (await purgeWhile(installation, (calls) => calls < purgeCalls)).findings;
       if (workload === 'snapshot') return await runUnderSnapshot(installation, seed);
+      if (workload === 'bookmarks') return await expectBookmarks(installation, seed);
       if (workload === 'early-tasks') return await awaitEarlyTasks(installation, seed);
       if (workload === 'quiet-queues')
         return await runQuietly(new QuietTraffic(installation, new Random(seed)));
@@ -393,10 +418,12 @@ const forEachConcurrently = async <Job>(
 /** Runs the controls, and then, until the deadline, each layer of the controls that have several. */
 const runControls = async (chosen: readonly Control[], context: StageContext): Promise<ControlRun[]> => {
   const detected = new Map<Control, Finding | null>();
+  const shortfalls = new Map<Control, string>();
   const layerResults = new Map<Layer, string>();
   await forEachConcurrently(chosen, Infinity, async (control) => {
     const finding = await detect(control, context).catch((error: unknown) => {
       context.log(`  ${control.name}: ${String(error)}`);
+      if (error instanceof Shortfall) shortfalls.set(control, error.message);
       return null;
     });
     detected.set(control, finding);
@@ -419,9 +446,26 @@ const runControls = async (chosen: readonly Control[], context: StageContext): P
     const finding = detected.get(control) ?? null;
     const layerTexts = control.layers.flatMap((layer) => layerResults.get(layer) ?? []);
     const detectedBy = finding && shorten(format(finding));
-    return { name: control.name, isDetected: finding !== null, detectedBy, layers: layerTexts };
+    const shortfall = shortfalls.get(control);
+    return {
+      name: control.name,
+      isDetected: finding !== null,
+      detectedBy,
+      layers: layerTexts,
+      ...(shortfall !== undefined && { shortfall }),
+    };
   });
 };
+
+/** A bug that is not detected is a finding, unless it had no chance to show. */
+export const judgeControls = (runs: readonly ControlRun[]): Pick<StageResult, 'findings' | 'shortfalls'> => ({
+  findings: runs
+    .filter(({ isDetected, shortfall }) => !isDetected && shortfall === undefined)
+    .map(({ name }) => ({ rule: 'control', text: `not detected: ${name}` })),
+  shortfalls: runs.flatMap(({ name, shortfall }) =>
+    shortfall === undefined ? [] : `not tried: ${name}, because ${shortfall}`,
+  ),
+});
 
 /** Deliberate bugs that the prover must detect. */
 export const negativeControls: Stage = {
@@ -441,10 +485,9 @@ export const negativeControls: Stage = {
     const possible = controls.filter(({ failover }) => hasPair || failover === undefined);
     const left = isLong ? controls.filter((control) => !possible.includes(control)) : [];
     const runs = await runControls(isLong ? possible : one, isLong ? context : { ...context, deadlineMs: 0 });
-    const undetected = runs.filter(({ isDetected }) => !isDetected);
     return {
       counts: {},
-      findings: undetected.map(({ name }) => ({ rule: 'control', text: `not detected: ${name}` })),
+      ...judgeControls(runs),
       controls: runs,
       notes: left.map(({ name }) => `not tried: ${name}, because ${withoutMysql}`),
     };

@@ -1,13 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Connection, createConnection } from 'mysql2/promise';
-import { ApiReader, RecordingClient } from '../traffic/clients.js';
-import { type Finding, type Item, Recorder } from '../history.js';
+import type { DeadEntries } from './dead-entries.js';
 import type { Installation } from '../installation.js';
-import { Random } from '../random.js';
+import type { StageResult } from '../stage.js';
 
-const batchSize = 500;
-/** Enough dead index entries to make a read from the start slow, with a margin for fast machines. */
-const passedPerQueue = 20_000;
 const sampleEveryMs = 250;
 const bookmarkTimeoutMs = 30_000;
 
@@ -30,56 +26,36 @@ export const underSnapshot = async <Result>(
   }
 };
 
-/** Passes tasks through new queues outside the history. The queues retain none, so only dead index entries remain. */
-export const leaveDeadEntries = async (
-  installation: Installation,
-  queues: readonly string[],
-): Promise<void> => {
-  const reader = new ApiReader(installation);
-  const { credentials, runningIndexes } = installation;
-  const urlOf = (index: number) => installation.urlOf(index);
-  const unrecorded = { credentials, runningIndexes, urlOf, recorder: new Recorder() };
-  const client = new RecordingClient('filler', unrecorded, new Random(1), 60_000);
-  const tasks = Array.from({ length: batchSize }, () => ({ payload: 'filler' }));
-  const claim = { max: batchSize, waitMs: 1_000, workerId: client.name, keepaliveTimeoutMs: 120_000 };
-  await Promise.all(
-    queues.map(async (queue) => {
-      await reader.putQueue(queue, { retention: { completedMs: 0 } });
-      for (let sent = 0; sent < passedPerQueue; sent += batchSize) await reader.enqueue(queue, tasks);
-      for (let left = passedPerQueue; left > 0;) {
-        const { response, reason } = await client.dequeue(queue, claim);
-        const items = (response?.claimed ?? []).map(({ id, token }): Item => ({
-          verb: 'complete',
-          id,
-          token,
-        }));
-        const settled = items.length === 0 ? null : await client.settle(items);
-        if (settled?.status !== 'answered')
-          throw new Error(
-            `${left} tasks do not pass through ${queue}: ${reason ?? settled?.reason ?? 'none is handed out'}`,
-          );
-        left -= items.length;
-      }
-    }),
-  );
-};
-
-/** Waits while traffic runs until every replica starts reads at a bookmark. Returns a finding for each that does not. */
-export const awaitBookmarks = async (installation: Installation, part: string): Promise<Finding[]> => {
+/** Waits while traffic runs until every replica starts reads at a bookmark. Returns the indexes of those that do not. */
+export const awaitBookmarks = async (
+  installation: Pick<Installation, 'indexes' | 'metricOf'>,
+  timeoutMs = bookmarkTimeoutMs,
+): Promise<number[]> => {
   const read = () =>
     Promise.all(
       installation.indexes.map((index) => installation.metricOf(index, 'spool_bookmarked_reads_total')),
     );
-  const deadlineMs = performance.now() + bookmarkTimeoutMs;
+  const deadlineMs = performance.now() + timeoutMs;
   const before = await read();
   for (;;) {
     await pause(sampleEveryMs);
     const now = await read();
     const unused = installation.indexes.filter((index) => now[index] === before[index]);
-    if (unused.length === 0 || performance.now() > deadlineMs)
-      return unused.map((index) => ({
-        rule: 'bookmarks',
-        text: `replica ${index + 1} started no read at a bookmark during ${part}`,
-      }));
+    if (unused.length === 0 || performance.now() > deadlineMs) return unused;
   }
+};
+
+export type Judgement = Required<Pick<StageResult, 'findings' | 'shortfalls'>>;
+
+/** Judges the replicas that read from no bookmark. They are right to do so while reads from the start are quick. */
+export const judgeBookmarks = (
+  unusedIndexes: readonly number[],
+  part: string,
+  { areReadsSlow, summary }: DeadEntries,
+): Judgement => {
+  const texts = unusedIndexes.map(
+    (index) => `replica ${index + 1} started no read at a bookmark during ${part}`,
+  );
+  if (areReadsSlow) return { findings: texts.map((text) => ({ rule: 'bookmarks', text })), shortfalls: [] };
+  return { findings: [], shortfalls: texts.map((text) => `${text}, but reads stayed quick (${summary})`) };
 };

@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
+import { type DeadEntries, leaveDeadEntries } from './dead-entries.js';
 import { earlyQueue, EarlyTasks } from './early-tasks.js';
 import { injectAll, internalErrors, skipped } from './fault-stages.js';
 import { type Fault, type FaultTarget, killedReplica } from './faults.js';
@@ -6,7 +7,7 @@ import { countEntries, type Finding } from '../history.js';
 import { HotTraffic } from '../traffic/hot-traffic.js';
 import type { Installation } from '../installation.js';
 import { LimitedTraffic } from '../traffic/limited-traffic.js';
-import { awaitBookmarks, leaveDeadEntries, underSnapshot } from './open-snapshot.js';
+import { awaitBookmarks, judgeBookmarks, underSnapshot } from './open-snapshot.js';
 import { Random } from '../random.js';
 import type { Stage, StageContext, StageResult } from '../stage.js';
 import { denseTraffic } from '../traffic/traffic-plan.js';
@@ -15,13 +16,17 @@ import { checkTraffic, Traffic } from '../traffic/traffic.js';
 /** A part lasts longer than a replica may overlook a task, also after a kill. */
 const minPartMs = 10_000;
 const drainMs = 30_000;
+const slowQueues = ['plain', 'fair', 'slots', earlyQueue, 'hot-slots', 'hot-rate'];
 
 /** The three parts run in turn, so that each has bookmarks of its own to show, and the machine is not overloaded. */
 class Parts {
+  readonly shortfalls: string[] = [];
+
   constructor(
     private readonly installation: Installation,
     private readonly random: Random,
     private readonly partMs: number,
+    private readonly deadEntries: DeadEntries,
   ) {}
 
   /** This part comes first, because its checker explains every call of the history. */
@@ -57,13 +62,18 @@ class Parts {
     part: string,
     workloads: readonly Pick<Traffic, 'runWhile'>[],
     faults: readonly Fault<FaultTarget>[],
-  ): Promise<Finding[]> {
+  ): Promise<readonly Finding[]> {
     const { installation, random } = this;
-    const conduct = async (): Promise<Finding[]> => {
-      const unused = await awaitBookmarks(installation, part);
+    const conduct = async (): Promise<readonly Finding[]> => {
+      const { findings, shortfalls } = judgeBookmarks(
+        await awaitBookmarks(installation),
+        part,
+        this.deadEntries,
+      );
+      this.shortfalls.push(...shortfalls);
       const untilMs = performance.now() + this.partMs;
       await Promise.all([injectAll(faults, { installation, random }, untilMs), pause(this.partMs)]);
-      return unused;
+      return findings;
     };
     let isOver = false;
     const [findings] = await Promise.all([
@@ -86,9 +96,9 @@ export const snapshotStage: Stage = {
     if (context.kind === 'oceanbase') return skipped('bookmarks are for the dead index entries of InnoDB');
     const installation = await context.open();
     return await underSnapshot(installation, async () => {
-      await leaveDeadEntries(installation, ['plain', 'fair', 'slots', earlyQueue, 'hot-slots', 'hot-rate']);
+      const deadEntries = await leaveDeadEntries(installation, slowQueues);
       const partMs = Math.max(minPartMs, (context.deadlineMs - performance.now()) / 3);
-      const parts = new Parts(installation, new Random(context.seed), partMs);
+      const parts = new Parts(installation, new Random(context.seed), partMs, deadEntries);
       const usual = await parts.everyCall();
       const others = [await parts.limitsAndEarlyTasks(), await parts.hotThreads(context.keep)];
       return {
@@ -97,7 +107,11 @@ export const snapshotStage: Stage = {
           ...[usual, ...others].flatMap(({ findings }) => findings),
           ...internalErrors(installation),
         ],
-        notes: others.flatMap(({ notes = [] }) => notes),
+        shortfalls: parts.shortfalls,
+        notes: [
+          `The quickest read from the start took ${deadEntries.summary}.`,
+          ...others.flatMap(({ notes = [] }) => notes),
+        ],
       };
     });
   },
