@@ -34,7 +34,10 @@ export function programCandidates(name, searchPath) {
 
 /** @param {readonly string[]} packages */
 const installAdvice = (packages) =>
-  `install ${packages.join(' and ')}, or run on Debian or Ubuntu, where the packages are unpacked`;
+  `install ${packages.join(' and ')}. ` +
+  (existsSync('/etc/debian_version')
+    ? 'apt-get could not download it, so check the network, the proxy and the sources of apt'
+    : 'Only on Debian and Ubuntu can the tests unpack it themselves');
 
 /** @param {readonly string[]} packages */
 export const folderOfPackages = (packages) => path.join(programCache, packages.join('+'));
