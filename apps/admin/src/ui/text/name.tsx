@@ -30,7 +30,8 @@ interface Room {
 /** The box of a name is laid out for the whole name, so a cut never changes the room. */
 const roomOf = (box: Element): Room | null => {
   const { clientWidth: widthPx, scrollWidth: wholePx } = box;
-  if (wholePx <= widthPx) return null;
+  // An inline box has no room of its own. Its `clientWidth` is 0, but Firefox still gives it a `scrollWidth`.
+  if (widthPx === 0 || wholePx <= widthPx) return null;
   const { fontWeight, fontSize, fontFamily } = getComputedStyle(box);
   return { widthPx, wholePx, font: `${fontWeight} ${fontSize} ${fontFamily}`, fontSize };
 };
