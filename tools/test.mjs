@@ -212,6 +212,8 @@ async function test(options) {
     if (parts.has('deployment')) report(describeDeploymentCoverage(deployments));
     if (parts.has('cli') && selection.paces.includes('nightly') && !process.env['SPOOL_TEST_POSTGRES'])
       report('Not covered: `spool relay` on PostgreSQL. Set SPOOL_TEST_POSTGRES=/path/to/postgres.');
+    if (tests.parts.length > 0 && tests.files.length === 0 && root.includes('['))
+      report(`Jest finds no tests in a path with square brackets. Rename the folder ${root}.`);
     if (isQuick(selection))
       report('`npm run test:all` adds the linter, the type checker, the slower tests and the prover.');
     const minutes = ((performance.now() - startedAt) / 60_000).toFixed(1);

@@ -148,7 +148,7 @@ async function ensureBuild(root, { signal, projects }) {
   const nx = path.join(root, 'node_modules', '.bin', 'nx');
   const selection = projects === undefined ? [] : ['-p', ...projects];
   await runQuietly(nx, ['run-many', '-t', 'build', ...selection], { cwd: root, signal }).catch((error) => {
-    throw explainBuildFailure(error);
+    throw explainBuildFailure(error, root);
   });
   mkdirSync(path.dirname(record), { recursive: true });
   if (projects === undefined) writeFileSync(record, sources);
@@ -156,17 +156,24 @@ async function ensureBuild(root, { signal, projects }) {
 }
 
 /**
- * Nx obeys the `.gitignore` of every folder above an unpacked archive. A home folder whose settings are kept in git often
- * ignores `*`, and Nx then crashes on a workspace without files.
+ * Adds the remedy to a failure that the place of the repository has caused.
  *
  * @param {unknown} error
+ * @param {string} root the repository
  */
-export function explainBuildFailure(error) {
-  if (!String(error).includes("(reading 'allWorkspaceFiles')")) return error;
-  const advice =
-    'The build finds no files, probably because a .gitignore in a folder above Spool ignores them. ' +
-    "Run `git init` in Spool's folder, or move that folder elsewhere.";
-  return new Error(`${String(error)}\n${advice}`, { cause: error });
+export function explainBuildFailure(error, root) {
+  const explain = (/** @type {string} */ advice) =>
+    new Error(`${String(error)}\n${advice}`, { cause: error });
+  // Nx obeys the `.gitignore` of every folder above an unpacked archive. A home folder whose settings are kept in git
+  // often ignores `*`, and Nx then crashes on a workspace without files.
+  if (String(error).includes("(reading 'allWorkspaceFiles')"))
+    return explain(
+      'The build finds no files, probably because a .gitignore in a folder above Spool ignores them. ' +
+        "Run `git init` in Spool's folder, or move that folder elsewhere.",
+    );
+  if (/[#?]/.test(root))
+    return explain(`The bundler cannot read a path with # or ?. Rename the folder ${root}.`);
+  return error;
 }
 
 /** @param {string} root */

@@ -52,11 +52,17 @@ describe('isInstalled', () => {
 describe('explainBuildFailure', () => {
   it('names a .gitignore above the folder when Nx finds no files', () => {
     const crash = new Error(" NX   Cannot read properties of undefined (reading 'allWorkspaceFiles')");
-    expect(String(explainBuildFailure(crash))).toMatch(/allWorkspaceFiles.*\.gitignore.*git init/s);
+    expect(String(explainBuildFailure(crash, '/spool'))).toMatch(/allWorkspaceFiles.*\.gitignore.*git init/s);
+  });
+
+  it('names a path that the bundler takes for a URL', () => {
+    expect(String(explainBuildFailure(new Error('ENOENT'), '/c#/spool'))).toContain(
+      'Rename the folder /c#/spool',
+    );
   });
 
   it('leaves any other failure as it is', () => {
     const failure = new Error('Unexpected token');
-    expect(explainBuildFailure(failure)).toBe(failure);
+    expect(explainBuildFailure(failure, '/spool')).toBe(failure);
   });
 });

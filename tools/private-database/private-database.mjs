@@ -54,7 +54,7 @@ export async function usePrivateDatabase(dataDirectory, { report, signal }) {
       if (removeUser(directory, user) > 0) return;
       if (isInDoubt(last)) {
         report(
-          `The private database still runs: Spool cannot tell whether process ${last.pid} is its server.`,
+          `The private database still runs: Spool cannot tell whether process ${last.pid} is its server. If it is, stop it with: kill ${last.pid}`,
         );
         return;
       }

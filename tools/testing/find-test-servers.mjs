@@ -1,8 +1,9 @@
 /**
- * Finds the database servers for tests and benchmarks. They unpack into a folder of their own, and never into `.data`,
- * whose server the user's data needs.
+ * Finds the database servers for tests and benchmarks. They may run the server that `npm start` has unpacked, but they
+ * unpack only into a folder of their own, because the user's data needs that server.
  */
 import path from 'node:path';
+import { fileURLToPath } from 'node:url';
 import {
   findServers,
   findUnpackedServer,
@@ -13,6 +14,8 @@ import { programCache } from '../system/find-program.mjs';
 
 /** @typedef {import('../private-database/find-server.mjs').DatabaseServer} DatabaseServer */
 /** @typedef {import('../private-database/find-server.mjs').ServerKind} ServerKind */
+
+const serverOfStart = fileURLToPath(new URL('../../.data/database/server', import.meta.url));
 
 const namedBinaries = () => [process.env['SPOOL_TEST_MYSQLD'], process.env['SPOOL_MYSQLD']];
 
@@ -29,20 +32,15 @@ export const readRequiredKinds = () =>
     .filter((name) => name !== '');
 
 /**
- * At most one server of each kind, without unpacking any. A named server comes first. An unpacked server comes before an
- * installed one, because it may have been unpacked in place of that server.
+ * The named and the installed servers, at most one of each kind. It unpacks none, but a server that `useOrReplace` has
+ * unpacked keeps the place of the installed one.
  *
- * @returns {DatabaseServer[]} MariaDB first
+ * @returns {DatabaseServer[]}
  */
-export function findPresentServers() {
-  const named = namedBinaries();
-  const found = findServers({ named });
-  return serverKinds.flatMap((kind) => {
-    const server = found.find((candidate) => candidate.kind === kind);
-    if (server !== undefined && named.includes(server.binary)) return server;
-    return findUnpackedServer(rootOf(kind)) ?? server ?? [];
-  });
-}
+export const findPresentServers = () =>
+  findServers({ named: namedBinaries() }).map((server) =>
+    namedBinaries().includes(server.binary) ? server : (findUnpackedServer(rootOf(server.kind)) ?? server),
+  );
 
 /**
  * The present servers. On Debian and Ubuntu, this unpacks a required kind that is missing, and one server if there is none.
@@ -55,7 +53,8 @@ export async function findTestServers() {
   for (const kind of serverKinds) {
     const isWanted = servers.length === 0 || required.includes(kind);
     if (!isWanted || servers.some((server) => server.kind === kind)) continue;
-    const unpacked = await unpack(kind);
+    const ofStart = findUnpackedServer(serverOfStart);
+    const unpacked = ofStart?.kind === kind ? ofStart : await unpack(kind);
     if (unpacked !== undefined) servers.push(unpacked);
   }
   return servers.sort((left, right) => left.kind.localeCompare(right.kind));
@@ -76,7 +75,9 @@ export async function useOrReplace(server, use, unpackKind = unpack) {
     return server;
   } catch (error) {
     const isInstalled = server.baseDirectory === undefined && !namedBinaries().includes(server.binary);
-    const unpacked = isInstalled ? await unpackKind(server.kind) : undefined;
+    // Another server would fare no better after Ctrl-C, or on a full disk.
+    const mayBeConfined = isInstalled && !/\(SIG[A-Z]+\)|The disk is full/.test(String(error));
+    const unpacked = mayBeConfined ? await unpackKind(server.kind) : undefined;
     if (unpacked === undefined) throw error;
     console.log(
       `${error instanceof Error ? error.message : String(error)}\nThe tests use an unpacked server instead.`,

@@ -27,6 +27,17 @@ it('throws the first error where nothing can be unpacked', async () => {
   await expect(use).rejects.toThrow('Permission denied');
 });
 
+it.each(['could not create data (SIGINT).', 'could not create data (1). The disk is full.'])(
+  'does not replace a server that %s',
+  async (message) => {
+    const unpack = jest.fn(() => Promise.resolve(unpacked));
+    await expect(useOrReplace(installed, () => Promise.reject(new Error(message)), unpack)).rejects.toThrow(
+      message,
+    );
+    expect(unpack).not.toHaveBeenCalled();
+  },
+);
+
 it('does not replace a server that the user has named', async () => {
   const before = process.env['SPOOL_MYSQLD'] ?? '';
   process.env['SPOOL_MYSQLD'] = installed.binary;

@@ -52,10 +52,11 @@ export function removeTestDirectory(directory) {
  */
 function chooseParent() {
   const parent = [...(hasRoom(memoryFolder) ? [memoryFolder] : []), tmpdir(), '/var/tmp'].find(runsPrograms);
-  if (parent !== undefined) return realpathSync(parent);
-  throw new Error(
-    `The tests write programs into ${tmpdir()} and run them, but that folder is missing, read-only or mounted with noexec. Set TMPDIR to another folder.`,
-  );
+  if (parent === undefined)
+    console.warn(
+      `Some tests will fail, because ${tmpdir()} is missing, read-only or mounted with noexec. Set TMPDIR to another folder.`,
+    );
+  return realpathSync(parent ?? tmpdir());
 }
 
 /** @param {string} folder */

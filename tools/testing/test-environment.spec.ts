@@ -6,7 +6,13 @@ const withoutProxyFor = (hosts: string) => ({ no_proxy: hosts, NO_PROXY: hosts }
 
 describe('The environment of the tests', () => {
   it('has the settings of the tests, and none of an installation', () => {
-    const kept = { PATH: '/bin', SPOOL_TEST_SEED: '7', SPOOL_MYSQLD: '/bin/mysqld', SPOOL_SCREENSHOTS: '1' };
+    const kept = {
+      PATH: '/bin',
+      SPOOL_TEST_SEED: '7',
+      SPOOL_MYSQLD: '/bin/mysqld',
+      SPOOL_SCREENSHOTS: '1',
+      SPOOL_RECORD_STATEMENTS: '1',
+    };
     const settings = { SPOOL_PROFILE: 'shop', PORT: '80', OTEL_SDK_DISABLED: 'true', NODE_ENV: 'production' };
     expect(environmentWithoutSettings({ ...kept, ...settings })).toEqual({
       ...kept,

@@ -54,7 +54,7 @@ const failureLineCount = 8;
 
 /** Settings of an installation that the shell of the run may have. */
 const installationSetting = /^(SPOOL_.*|OTEL_.*|DATABASE_URL|PORT|HOST|NODE_ENV)$/;
-const testSetting = /^SPOOL_(TEST_.*|PROVE_.*|MYSQLD|SCREENSHOTS)$/;
+const testSetting = /^SPOOL_(TEST_.*|PROVE_.*|MYSQLD|RECORD_STATEMENTS|SCREENSHOTS)$/;
 const loopbackHosts = 'localhost,127.0.0.1,::1,[::1]';
 
 /**
@@ -150,7 +150,10 @@ export async function runJest(projects, patterns, { root, directory, servers, si
     `--reporters=${path.join(root, 'tools', 'testing', 'jest', 'reporter.mjs')}`,
     `--maxWorkers=${isSequential === true ? 1 : workers}`,
     `--workerIdleMemoryLimit=${workerMemory}`,
-    `--cacheDirectory=${path.join(root, 'node_modules', '.cache', 'jest')}`,
+    // Jest puts the path of a cache below the repository into a regular expression, which a folder named `c++` breaks.
+    ...(/[()*+?[]/.test(root)
+      ? []
+      : [`--cacheDirectory=${path.join(root, 'node_modules', '.cache', 'jest')}`]),
     ...(patterns.length === 0 ? [] : ['--testPathPatterns', ...patterns]),
   ];
   const environment = {
