@@ -217,6 +217,34 @@ describe('a cut name', () => {
   });
 });
 
+describe('a long type', () => {
+  const type = 'com.acme.payments.clearing.events.SepaCreditTransferRequested';
+
+  it('keeps its step in every list', async () => {
+    for (const path of ['/dlq?view=tasks', '/tasks?q=state:dead', '/threads?show=all']) {
+      const page = await stage.open(path);
+      await showAt(page, desk);
+      const texts = await textsOf(page, '.name, .strip-front .chip-name');
+      expect({ path, texts }).toEqual({
+        path,
+        texts: expect.arrayContaining([expect.stringMatching(/^….*Sepa.*Requested$/)]),
+      });
+    }
+  });
+
+  it("has one line in a task's heading on a phone, and is whole on the page", async () => {
+    const page = await stage.open(`/tasks/${capturedErrors.length + 1}`);
+    await showAt(page, phone);
+
+    const [first, second] = await textsOf(page, 'h1 > *');
+
+    expect(first).toMatch(/^….*SepaCreditTransferRequested$/);
+    expect(second).toContain(accountOf(0));
+    expect((await page.locator('h1').boundingBox()).height).toBeLessThan(50);
+    expect(await textsOf(page, '.facts dd')).toContain(type);
+  });
+});
+
 describe('a problem about an error', () => {
   it('is a row with the headline, and unfolds its whole message', async () => {
     const page = await stage.open('/');

@@ -77,7 +77,7 @@ describe('a dead task', () => {
       await tasks.fail(id, { leaseToken: held?.leaseToken ?? '', error: wrapped(cause) });
     }
     const page = await stage.open(`/tasks/${id}?tab=attempts`);
-    await expectShown(page.getByRole('heading', { name: `charge-card · customer-4711 Task ${id}` }));
+    await expectShown(page.getByRole('heading', { name: `charge-card Task ${id} · customer-4711` }));
 
     await page.getByRole('button', { name: 'Trace of attempt 1' }).click();
 

@@ -135,7 +135,11 @@ const Chip = ({ part, issue, onRemove }: ChipProps) => (
   >
     <span className="phrase">
       {part.key !== '' && <span className="filter-key">{part.key}:</span>}
-      {part.key === 'queue' ? <QueueName queue={part.value} /> : <Name text={part.value} isPlain />}
+      {part.key === 'queue' ? (
+        <QueueName queue={part.value} />
+      ) : (
+        <Name text={part.value} isPlain isType={part.key === 'type'} />
+      )}
     </span>
   </Pill>
 );

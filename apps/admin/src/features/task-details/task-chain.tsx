@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useChain } from '../../api/tasks.js';
 import { formatCount, formatCounted } from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
-import { nameColumn, type Column } from '../../ui/tables/columns.js';
+import { nameColumn, typeColumnOf, type Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
 import { Dash, UntrustedText } from '../../ui/text/text.js';
 import { QueueLink, TaskLink } from '../addresses/links.js';
@@ -55,7 +55,7 @@ const columnsOf = (ownId: string): Column<ChainStep>[] => [
         <TaskLink id={id} />
       ),
   },
-  nameColumn('Type', ({ task }) => task?.type, { hasOwnLineOnPhone: true }),
+  typeColumnOf(({ task }) => task?.type, { hasOwnLineOnPhone: true }),
   nameColumn('Queue', ({ task }) => task?.queue, {
     cell: ({ task }) => <QueueLink queue={task?.queue ?? null} />,
   }),

@@ -10,7 +10,7 @@ import { CopyText } from '../../ui/buttons/buttons.js';
 import { formatPreciseDuration } from '../../ui/format.js';
 import { Section, SidePanel } from '../../ui/page/page.js';
 import { JsonView } from '../../ui/text/json-view.js';
-import { IsolatedText, UntrustedBlock } from '../../ui/text/text.js';
+import { UntrustedBlock } from '../../ui/text/text.js';
 import { useNow } from '../../ui/time/time.js';
 import { auditColumns } from '../activity/audit-columns.js';
 import { TaskLink } from '../addresses/links.js';
@@ -30,7 +30,7 @@ import {
 } from '../tasks/explanation.js';
 import { formatCurl } from '../tasks/task-curl.js';
 import { DeathCause, lastErrorOf } from '../tasks/task-error.js';
-import { taskName } from '../tasks/task-name.js';
+import { TaskHeading } from '../tasks/task-heading.js';
 import { isWaitingInBackoff, TaskBadge } from '../tasks/task-status.js';
 import { TaskPlace } from '../threads/task-place.js';
 import { AttemptTable } from './attempt-table.js';
@@ -273,12 +273,13 @@ export const TaskPanel = ({ id, label, onClose, ...view }: TaskPanelProps) => {
     <SidePanel
       label={label}
       title={
-        <>
-          {query.data !== undefined && <IsolatedText text={taskName(query.data)} />}{' '}
-          <span className="subtitle">
+        query.data === undefined ? (
+          <>
             Task <TaskLink id={id} />
-          </span>
-        </>
+          </>
+        ) : (
+          <TaskHeading task={query.data} id={<TaskLink id={id} />} />
+        )
       }
       aside={query.data !== undefined && <TaskBadge task={query.data} />}
       onClose={onClose}

@@ -1,6 +1,6 @@
 import type { FoundTask, TaskFilter, TaskSummary } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
-import { ageColumn, nameColumn, timeColumn, type Column } from '../../ui/tables/columns.js';
+import { ageColumn, typeColumnOf, timeColumn, type Column } from '../../ui/tables/columns.js';
 import { Dash } from '../../ui/text/text.js';
 import { queueColumn, threadColumn } from '../addresses/links.js';
 import { ErrorCause, errorColumnOf } from '../errors/error-cause.js';
@@ -26,12 +26,12 @@ const state: Column<TaskSummary> = {
 };
 
 /** The type of a task. */
-export const typeColumn = nameColumn<TaskSummary>('Type', ({ type }) => type, { showsOnPhone: false });
+export const typeColumn = typeColumnOf<TaskSummary>(({ type }) => type, { showsOnPhone: false });
 
 /** The attempts that a task has used. */
 export const attemptColumn: Column<TaskSummary> = {
   name: 'Attempt',
-  width: 76,
+  width: 64,
   align: 'end',
   showsOnPhone: false,
   cell: ({ attempt, maxAttempts }) => `${attempt} of ${maxAttempts}`,
@@ -69,7 +69,13 @@ const usual = [
 ];
 
 /** These leave the remaining width to an error or a payload. */
-const compact = [task, state, queueColumn<TaskSummary>(), typeColumn, threadColumn<TaskSummary>()];
+const compact = [
+  task,
+  state,
+  queueColumn<TaskSummary>({ share: 230 }),
+  typeColumn,
+  threadColumn<TaskSummary>(),
+];
 const withError = [
   ...compact,
   { ...errorColumn, wishedWidth: 340 },

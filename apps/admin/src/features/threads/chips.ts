@@ -168,7 +168,7 @@ const widths = {
   rest: 30,
   front: 60,
 };
-const nameLengths = { least: 8, most: 40 };
+const nameLengths = { least: 10, most: 40 };
 
 const widthOf = (piece: Piece): number => {
   if (piece.kind === 'label') return widths.label + piece.text.length * widths.character;
@@ -184,6 +184,7 @@ const withinRoom = (chip: Chip, characters: number, shorten: Shorten): Chip => (
   shortName: shorten(
     chip.name,
     Math.min(Math.max(Math.floor(characters), nameLengths.least), nameLengths.most),
+    chip.name === chip.task?.type,
   ),
 });
 

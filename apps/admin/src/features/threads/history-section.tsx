@@ -184,7 +184,7 @@ const barPosition = (bar: RunBar, next: RunBar | undefined, span: TimeSpan, widt
 
 const barText = ({ type, taskId }: ThreadRun, width: number, shorten: Shorten): string => {
   const room = Math.floor((width - labelPadding) / labelDigitWidth);
-  return type === undefined ? `#${shortenId(taskId, room - 1)}` : showMarks(shorten(type, room));
+  return type === undefined ? `#${shortenId(taskId, room - 1)}` : showMarks(shorten(type, room, true));
 };
 
 interface RunBarLinkProps {

@@ -57,7 +57,7 @@ const describeStuck = (
 ): ReactNode => {
   const queueName = <QueueName queue={queue} />;
   const worker = lease === undefined ? 'its worker' : <Name text={lease.workerId} isPlain />;
-  const typeName = type === null ? 'tasks without a type' : <Name text={type} isPlain />;
+  const typeName = type === null ? 'tasks without a type' : <Name text={type} isPlain isType />;
   return {
     retry: 'The tasks wait behind a retry.',
     'long-run': <>The run on {worker} takes unusually long.</>,

@@ -8,11 +8,11 @@ import { ErrorAbove, ErrorCause, errorColumnOf } from '../../features/errors/err
 import { comparedTextOf, shortTypeOf, shownHeadline } from '../../features/errors/error-text.js';
 import { describeWaiting, EndHoldAction, threadOf } from '../../features/task-actions/death-hold.js';
 import { RestartRowButton } from '../../features/task-actions/task-restart.js';
-import { formatCount, formatRoughDuration } from '../../ui/format.js';
+import { formatCount, formatCounted, formatRoughDuration } from '../../ui/format.js';
 import { actionsColumn, ageColumn, type Column } from '../../ui/tables/columns.js';
 import { Name } from '../../ui/text/name.js';
 import { Dash, IsolatedText } from '../../ui/text/text.js';
-import { useNow } from '../../ui/time/time.js';
+import { RelativeTime, useNow } from '../../ui/time/time.js';
 
 const OpenLink = ({ id }: { readonly id: string }) => (
   <Link to="/dlq" search={(before) => ({ ...before, open: id })} className="untrusted">
@@ -87,7 +87,7 @@ const TaskCell = ({
     </span>
     {type !== null && (
       <span className="phrase faint">
-        <Name text={type} />
+        <Name text={type} isType />
       </span>
     )}
   </>
@@ -134,9 +134,16 @@ const factsOf = (errorAbove: string | undefined): readonly Column<DeadTask>[] =>
     cell: (task) => <TaskCell task={task} />,
   },
   errorColumnOf((task) => <ErrorCell task={task} errorAbove={errorAbove} />, { hasTwoLines: true }),
-  queueColumn(),
-  ageColumn('Died', ({ diedAt }) => diedAt, { showsOnPhone: false }),
-  { name: 'Attempts', width: 68, align: 'end', showsOnPhone: false, cell: ({ attempt }) => attempt },
+  queueColumn({ share: 280 }),
+  ageColumn('Died', ({ diedAt }) => diedAt, {
+    showsOnPhone: false,
+    cell: ({ diedAt, attempt }) => (
+      <>
+        <RelativeTime at={diedAt} isRough />
+        <div className="faint second-line">{formatCounted(attempt, 'attempt')}</div>
+      </>
+    ),
+  }),
 ];
 
 const restart = actionsColumn<DeadTask>(76, (task) => <RestartRowButton task={task} />);

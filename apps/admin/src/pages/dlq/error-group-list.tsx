@@ -11,6 +11,7 @@ import { emptyListOf, searchIssuesOf } from '../../features/search/search-text.j
 import { formatCount } from '../../ui/format.js';
 import { actionsColumn, ageColumn, countColumn, type Column } from '../../ui/tables/columns.js';
 import { useSelection } from '../../ui/tables/selection.js';
+import { RelativeTime } from '../../ui/time/time.js';
 import { DeadSearchBar, type DlqViewProps } from './dead-search-bar.js';
 import { ErrorSelectionBar } from './error-selection-bar.js';
 
@@ -23,12 +24,19 @@ const groupColumns: readonly Column<DeadTaskGroup>[] = [
     ),
     { hasTwoLines: true },
   ),
-  queueColumn({ showsOnPhone: true }),
+  queueColumn({ showsOnPhone: true, share: 300 }),
   {
-    name: 'Status',
-    width: 98,
+    name: 'Status, last day',
+    width: 108,
     showsOnPhone: false,
-    cell: ({ status }) => <GroupStatusBadge status={status} />,
+    cell: (group) => (
+      <>
+        <div>
+          <GroupStatusBadge status={group.status} />
+        </div>
+        <DeathsSparkline group={group} />
+      </>
+    ),
   },
   {
     name: 'Dead',
@@ -37,9 +45,17 @@ const groupColumns: readonly Column<DeadTaskGroup>[] = [
     cell: ({ count }) => <span className={count === 0 ? 'faint' : 'dead-count'}>{formatCount(count)}</span>,
   },
   countColumn('Threads', ({ threads }) => threads, { width: 68, showsOnPhone: false }),
-  { name: 'Last day', width: 100, showsOnPhone: false, cell: (group) => <DeathsSparkline group={group} /> },
-  ageColumn('First seen', ({ firstSeenAt }) => firstSeenAt, { showsOnPhone: false }),
-  ageColumn('Last seen', ({ lastSeenAt }) => lastSeenAt),
+  ageColumn('Last seen', ({ lastSeenAt }) => lastSeenAt, {
+    width: 94,
+    cell: ({ firstSeenAt, lastSeenAt }) => (
+      <>
+        <RelativeTime at={lastSeenAt} isRough />
+        <div className="faint second-line cell-not-on-phone">
+          first <RelativeTime at={firstSeenAt} isRough />
+        </div>
+      </>
+    ),
+  }),
   actionsColumn(
     94,
     ({ group, queue, count }) =>

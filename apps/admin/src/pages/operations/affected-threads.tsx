@@ -20,7 +20,7 @@ const RestartOrder = ({ thread: { tasks, count } }: { readonly thread: Previewed
     {tasks.map(({ id, queue, type }, index) => (
       <span key={id}>
         {index > 0 && <span className="faint"> → </span>}
-        <Name text={type ?? queue} isPlain /> <TaskLink id={id} isShort />
+        <Name text={type ?? queue} isPlain isType={type !== null} /> <TaskLink id={id} isShort />
       </span>
     ))}
     {count > tasks.length && <span className="faint"> and {count - tasks.length} more</span>}

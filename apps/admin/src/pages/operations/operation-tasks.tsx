@@ -16,7 +16,7 @@ import { ActionButton } from '../../ui/buttons/buttons.js';
 import { formatCount } from '../../ui/format.js';
 import { ChoiceFilter } from '../../ui/forms/filters.js';
 import { Section } from '../../ui/page/page.js';
-import { nameColumn, type Column } from '../../ui/tables/columns.js';
+import { typeColumnOf, type Column } from '../../ui/tables/columns.js';
 import { exportRestart } from './restart-export.js';
 import { firstOutcomes, presentOutcomeOf } from './task-outcomes.js';
 import './operation-tasks.css';
@@ -71,7 +71,7 @@ const restartColumns: readonly Column<OperationTask>[] = [
   taskColumn('Latest task', latestIdOf, { width: 104 }),
   queueColumn(),
   threadColumn({ hasOwnLineOnPhone: true }),
-  nameColumn('Type', ({ type }) => type, { showsOnPhone: false }),
+  typeColumnOf(({ type }) => type, { showsOnPhone: false }),
 ];
 
 const otherColumns: readonly Column<OperationTask>[] = [

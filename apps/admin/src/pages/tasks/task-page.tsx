@@ -5,6 +5,7 @@ import { useTaskWithChain } from '../../api/tasks.js';
 import { QueryResult } from '../../features/reads/query-result.js';
 import { TaskActions } from '../../features/task-actions/task-actions.js';
 import { AuditEntries, TaskView } from '../../features/task-details/task-view.js';
+import { TaskHeading } from '../../features/tasks/task-heading.js';
 import { taskName } from '../../features/tasks/task-name.js';
 import { TaskBadge } from '../../features/tasks/task-status.js';
 import { Page, Section } from '../../ui/page/page.js';
@@ -32,8 +33,8 @@ export const TaskPage = () => {
   const leave = () => void navigate({ to: '/tasks' });
   return (
     <Page
-      title={query.data === undefined ? `Task ${taskId}` : taskName(query.data)}
-      subtitle={query.data && `Task ${taskId}`}
+      title={query.data === undefined ? `Task ${taskId}` : `${taskName(query.data)} · Task ${taskId}`}
+      heading={query.data && <TaskHeading task={query.data} id={taskId} />}
       aside={
         query.data !== undefined && (
           <>

@@ -24,7 +24,7 @@ import { threadTaskRows, type ThreadTaskRow } from '../../features/threads/threa
 import type { TimeSpan } from '../../ui/charts/time-axis.js';
 import { formatCounted } from '../../ui/format.js';
 import { Page, PageActions, Section } from '../../ui/page/page.js';
-import { actionsColumn, nameColumn, type Column } from '../../ui/tables/columns.js';
+import { actionsColumn, typeColumnOf, type Column } from '../../ui/tables/columns.js';
 import { RelativeTime, useNow } from '../../ui/time/time.js';
 import { idOfPanelError, StripWithPanel, type LiveThread } from './chip-panel.js';
 import { FinishedTasks } from './finished-tasks.js';
@@ -62,7 +62,7 @@ const leadingColumns: readonly Column<ThreadTaskRow>[] = [
     showsOnPhone: false,
     cell: (row) => row.kind !== 'hidden' && <QueueLink queue={row.task.queue} />,
   },
-  nameColumn('Type', (row) => (row.kind === 'hidden' ? null : row.task.type), { hasOwnLineOnPhone: true }),
+  typeColumnOf((row) => (row.kind === 'hidden' ? null : row.task.type), { hasOwnLineOnPhone: true }),
 ];
 
 const columnsOf = (

@@ -10,8 +10,8 @@ import './page.css';
 
 interface PageProps {
   readonly title: string;
-  /** Follows the title in a lighter type, such as an id after a name. */
-  readonly subtitle?: string | undefined;
+  /** Takes the place of the title on the page, but not in the title of the window. */
+  readonly heading?: ReactNode;
   readonly aside?: ReactNode;
   readonly parent?: ReactNode;
   readonly panel?: ReactNode;
@@ -33,18 +33,10 @@ const dialogFocusMs = 50;
 /** The same after a dialog, whose button may have gone. */
 export const restoreFocusAfterDialog = (): void => void window.setTimeout(restoreFocus, dialogFocusMs);
 
-export const Page = ({
-  title,
-  subtitle,
-  aside,
-  parent,
-  panel,
-  isFullHeight = false,
-  children,
-}: PageProps) => {
+export const Page = ({ title, heading, aside, parent, panel, isFullHeight = false, children }: PageProps) => {
   useEffect(() => {
-    document.title = [showMarks(title), subtitle, 'Spool'].filter(Boolean).join(' · ');
-  }, [title, subtitle]);
+    document.title = `${showMarks(title)} · Spool`;
+  }, [title]);
   return (
     <div className="page-layout">
       <Scroller
@@ -53,15 +45,7 @@ export const Page = ({
       >
         {parent !== undefined && <div className="page-parent">{parent}</div>}
         <div className="page-heading">
-          <h1>
-            <IsolatedText text={title} />
-            {subtitle !== undefined && (
-              <>
-                {' '}
-                <span className="subtitle">{subtitle}</span>
-              </>
-            )}
-          </h1>
+          <h1>{heading ?? <IsolatedText text={title} />}</h1>
           {aside}
         </div>
         {children}

@@ -15,6 +15,8 @@ export interface Column<Row> {
   readonly wishedWidth?: number;
   /** The names in a cell. They are each other's neighbours, and the column wishes for the width of the longest. */
   readonly namesOf?: (row: Row) => readonly (string | null | undefined)[];
+  /** The part of the remaining width that a column of names gets when there is too little for all; 200 by default. */
+  readonly share?: number;
   /** The room for what a cell shows beside its name. */
   readonly widthBesideName?: number;
   /** The id in a cell. The column grows to fit the longest, because a failover or a restore makes ids 15 digits long. */
@@ -80,7 +82,7 @@ export const actionsColumn = <Row,>(
   options: Partial<Column<Row>> = {},
 ): Column<Row> => ({ name: 'Actions', width, align: 'end', isHeaderHidden: true, cell, ...options });
 
-/** A column of names, such as types or workers; a dash for none. */
+/** A column of names, such as workers; a dash for none. */
 export const nameColumn = <Row,>(
   name: string,
   nameOf: (row: Row) => string | null | undefined,
@@ -94,6 +96,19 @@ export const nameColumn = <Row,>(
   },
   ...options,
 });
+
+/** A column of the types of tasks. */
+export const typeColumnOf = <Row,>(
+  typeOf: (row: Row) => string | null | undefined,
+  options: Partial<Column<Row>> = {},
+): Column<Row> =>
+  nameColumn('Type', typeOf, {
+    cell: (row) => {
+      const text = typeOf(row);
+      return typeof text === 'string' ? <Name text={text} isType /> : <Dash />;
+    },
+    ...options,
+  });
 
 /** A column with several names in each cell, such as the queues of an API key. */
 export const nameListColumn = <Row,>(

@@ -95,7 +95,7 @@ export const gridVariables = <Row>(
     share:
       column.namesOf === undefined
         ? (column.wishedWidth ?? textWidth)
-        : textWidth + (column.widthBesideName ?? 0),
+        : (column.share ?? textWidth) + (column.widthBesideName ?? 0),
     hasButtons: column.isHeaderHidden === true,
   });
   const template = (shown: readonly Column<Row>[], isPhone: boolean): string =>

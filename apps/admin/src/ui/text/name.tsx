@@ -66,13 +66,14 @@ const canvas = document.createElement('canvas').getContext('2d');
 /** Widths are rounded to whole pixels, and letters lose their kerning at a cut. */
 const tolerancePx = 2;
 
-const partsIn = ({ widthPx, wholePx, font }: Room, text: string, cutName: CutName): readonly NamePart[] => {
+const partsIn = (room: Room, text: string, cutName: CutName, isType: boolean): readonly NamePart[] => {
+  const { widthPx, wholePx, font } = room;
   if (canvas === null) return [{ text, isCut: false }];
   canvas.font = font;
   const widthOf = (part: string): number => canvas.measureText(showMarks(part)).width;
   // A canvas can set text a little narrower than the page does.
   const scale = Math.max(1, wholePx / widthOf(text));
-  return cutName(text, (part) => part !== text && widthOf(part) * scale <= widthPx - tolerancePx);
+  return cutName(text, (part) => part !== text && widthOf(part) * scale <= widthPx - tolerancePx, isType);
 };
 
 const cutNameAround = (node: Node): Element | null | undefined =>
@@ -92,6 +93,8 @@ interface NameProps {
   readonly text: string;
   /** Uses the font of the text around it, as the names of queues and schedules do. Ids have a fixed-width font. */
   readonly isPlain?: boolean;
+  /** Whether the name is a task's type, which keeps its end instead of its start. */
+  readonly isType?: boolean;
   /** The neighbours, if they are not those of the list. */
   readonly among?: CutName | undefined;
 }
@@ -101,12 +104,12 @@ interface NameProps {
  * and loses what it shares with its neighbours if it does not fit. Elsewhere it is whole, and wraps. What is cut stays
  * in the document, for copies and screen readers.
  */
-export const Name = memo(function Name({ text, isPlain = false, among }: NameProps) {
+export const Name = memo(function Name({ text, isPlain = false, isType = false, among }: NameProps) {
   const ofList = use(Neighbours);
   const cutName = among ?? ofList;
   const [room, setRoom] = useState<Room | null>(null);
   const watch = useCallback((box: HTMLElement) => watchRoom(box, setRoom), []);
-  const parts = useMemo(() => room && partsIn(room, text, cutName), [room, text, cutName]);
+  const parts = useMemo(() => room && partsIn(room, text, cutName, isType), [room, text, cutName, isType]);
   const whole = showMarks(text);
   return (
     // Another text gets another box, because the size of a full box would not change.

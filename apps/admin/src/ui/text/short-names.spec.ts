@@ -3,21 +3,57 @@ import * as fc from 'fast-check';
 import { directionMark } from './direction-marks.js';
 import { cutAmong, shortenerOf, shownText } from './short-names.js';
 
-const shorten = (names: string[]): string[] => names.map((name) => shortenerOf(names)(name, 20));
+const cut = (names: string[], most: number, isType: boolean): string[] =>
+  names.map((name) => shownText(cutAmong(names)(name, (text) => text.length <= most, isType)));
+const shorten = (names: string[], most = 20): string[] => cut(names, most, false);
+
+describe('a type', () => {
+  it.each([
+    ['charge-card', 20, 'charge-card'],
+    ['com.example.warehouse.PublishStock', 24, '…warehouse.PublishStock'],
+    ['com.nordlys.shipping.CancelCarrierPickupBookingCommand', 24, '…Cancel…BookingCommand'],
+    ['Nordlys.Shipping.Commands.CancelCarrierPickupBookingCommand', 16, '…Cancel…Command'],
+    ['Nordlys.Shipping.CancelPickupBooking+Command', 24, '…Cancel…Booking+Command'],
+    ['shipping.tasks.cancel_carrier_pickup_booking', 24, '…cancel…pickup_booking'],
+    ['Shipping::Carriers::CancelCarrierPickupBookingJob', 30, '…CancelCarrierPickupBookingJob'],
+    ['App\\Jobs\\Shipping\\CancelCarrierPickupBooking', 18, '…Cancel…Booking'],
+    ['App\\Jobs\\CancelCarrierPickupBooking@handle', 24, '…Cancel…Booking@handle'],
+    ['com.nordlys.billing.invoice.paid.v2', 10, '…paid.v2'],
+    ['com.nordlys.billing.invoice.paid.2', 8, '…paid.2'],
+    ['CANCEL_CARRIER_PICKUP_BOOKING_V2', 18, 'CANCEL…BOOKING_V2'],
+    ['Cancel the carrier pickup booking', 16, 'Cancel…booking'],
+    ['Acme.Payments.CardPaymentNotAuthorized', 20, '…Card…NotAuthorized'],
+    ['mail.tasks.do_not_send_payment_reminder', 22, '…do_not_send…reminder'],
+    ['jobs.SyncS3BucketToArchiveStorageJob', 31, '…Sync…ToArchiveStorageJob'],
+    ['Shipping::WithdrawCustomsDeclarationRequest', 8, '…With…'],
+  ])('keeps its step: %s in %i characters', (type, most, expected) => {
+    expect(cut([type], most, true)).toEqual([expected]);
+  });
+
+  it.each([
+    [
+      ['shop.billing.background_tasks.run', 'shop.mail.background_tasks.run'],
+      16,
+      ['…billing…run', '…mail…run'],
+    ],
+    [
+      ['com.acme.shipping.events.PrintLabel', 'com.acme.returns.events.PrintLabel'],
+      20,
+      ['…shipping…PrintLabel', '…returns…PrintLabel'],
+    ],
+    [
+      ['a.b.SendWelcomeMailToCustomerJob', 'a.b.SendGoodbyeMailToCustomerJob'],
+      18,
+      ['…SendWelcome…Job', '…SendGoodbye…Job'],
+    ],
+  ])('keeps a word in which it differs from a neighbour: %j', (types, most, expected) => {
+    expect(cut(types, most, true)).toEqual(expected);
+  });
+});
 
 describe('names that are shown together', () => {
   it.each([
     ['short names', ['charge-card', 'order.created'], ['charge-card', 'order.created']],
-    [
-      'Java classes',
-      ['com.example.warehouse.PublishStock', 'com.example.warehouse.ReconcileInventoryLevels'],
-      ['…PublishStock', '…ReconcileInventory…'],
-    ],
-    [
-      'Python functions of one name',
-      ['shop.billing.background_tasks.run', 'shop.mail.background_tasks.run'],
-      ['shop.billing…run', 'shop.mail…tasks.run'],
-    ],
     [
       'a common prefix',
       ['synchronize-customer-account-eu', 'synchronize-customer-account-us'],
@@ -36,7 +72,7 @@ describe('names that are shown together', () => {
     [
       'queues, with their environment',
       ['live.us-east-2.shipping-service.labels', 'live.us-east-2.shipping-service.returns'],
-      ['live…service.labels', 'live…service.returns'],
+      ['live…labels', 'live…returns'],
     ],
     [
       'a difference in the middle',
@@ -44,14 +80,36 @@ describe('names that are shown together', () => {
       ['tenant:acme-1…sync', 'tenant:acme-10…sync'],
     ],
     [
+      'a number, after the words around it have gone',
+      ['tenant:northwind-1040:shipment:parcels', 'tenant:northwind-1041:shipment:parcels'],
+      ['tenant…1040…parcels', 'tenant…1041…parcels'],
+    ],
+    [
+      'a UUID, which is shortened before a word is lost',
+      ['order/0b9c2a9e-1b1d-4c58-8a31-141e8f6b7c2f/paid', 'order/c10f77aa-7b1d-4c58-9a32-d41e8f6b0020/paid'],
+      ['order/0b9c…7c2f/paid', 'order/c10f…0020/paid'],
+    ],
+    [
       'one long word',
       [`${'x'.repeat(30)}1`, `${'x'.repeat(30)}2`],
-      [`xxxx…${'x'.repeat(14)}1`, `xxxx…${'x'.repeat(14)}2`],
+      [`${'x'.repeat(17)}…x1`, `${'x'.repeat(17)}…x2`],
     ],
     ['emoji', ['😀'.repeat(20)], [`${'😀'.repeat(9)}…`]],
     ['separators alone', ['.'.repeat(30)], ['…']],
   ])('keep what tells them apart: %s', (_, names, expected) => {
     expect(shorten(names)).toEqual(expected);
+  });
+
+  it('lose the same whole words, and keep their first and last segment', () => {
+    const regions = ['ap-southeast-1', 'eu-west-1', 'eu-north-1'];
+    const names = regions.map((region) => `prod.${region}.customs-declaration-service.outbound`);
+    expect(shorten(names, 36)).toEqual(regions.map((region) => `prod.${region}.customs…outbound`));
+    expect(shorten(names, 28)).toEqual(regions.map((region) => `prod.${region}…outbound`));
+  });
+
+  it('count an ellipsis as two characters in a drawing', () => {
+    expect(shortenerOf([])('shop.billing.invoice.paid', 13, true)).toBe('…paid');
+    expect(shortenerOf([])('shop.billing.invoice.paid', 14, true)).toBe('…invoice.paid');
   });
 
   it('stay apart when they differ in two places', () => {
@@ -86,8 +144,9 @@ describe('names that are shown together', () => {
       fc.property(
         fc.array(name, { minLength: 1, maxLength: 5 }),
         fc.integer({ min: 1, max: 30 }),
-        (names, most) => {
-          const parts = cutAmong(names)(names[0], (text) => text.length <= most);
+        fc.boolean(),
+        (names, most, isType) => {
+          const parts = cutAmong(names)(names[0], (text) => text.length <= most, isType);
           expect(parts.map(({ text }) => text).join('')).toBe(names[0]);
           expect(shownText(parts).isWellFormed()).toBe(true);
           // A mark of direction is shown whatever the room.
