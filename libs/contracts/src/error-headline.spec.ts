@@ -74,6 +74,8 @@ describe('The headline of an error', () => {
     'Expected <title> element in feed but found none',
     'Failed to send email {"to":"ann","body":"Thank you for your order"}',
     'Validation failed: email is required',
+    'Authentication failed against the database server, the provided database credentials for `app` are not valid',
+    'Access to the resource sqs.eu-west-1.amazonaws.com/123456789012/orders is denied.',
     'The mailbox is full, so this was dropped: {"to":"ann","message":"Hello Ann, here is your code"}',
     'Your card was declined. Ask the customer for another one, which must not be a prepaid card.',
     'E11000 duplicate key error collection: shop.users index: email_1 dup key: { email: "ann@example.com" }',
@@ -191,7 +193,7 @@ describe('The headline of an error', () => {
     [
       'jsonschema',
       "{'id': 7, 'title': 'Blue shoes'} is not of type 'array'\n\nFailed validating 'type' in schema:\n    {'type': 'array'}\n\nOn instance:\n    {'id': 7, 'title': 'Blue shoes'}",
-      "is not of type 'array' — {'id': 7, 'title': 'Blue shoes'}",
+      "{'id': 7, 'title': 'Blue shoes'} is not of type 'array'",
     ],
     [
       'Joi',
@@ -201,7 +203,7 @@ describe('The headline of an error', () => {
     [
       'subprocess',
       `Command '['render', '{"id": 7, "title": "Blue shoes"}']' returned non-zero exit status 1.`,
-      `returned non-zero exit status 1. — Command '['render', '{"id": 7, "title": "Blue shoes"}`,
+      `Command '['render', '{"id": 7, … shoes"}']' returned non-zero exit status 1.`,
     ],
     ...['Throttled', 'Internal server error'].map((reason) => [
       'graphql-request',
@@ -216,7 +218,7 @@ describe('The headline of an error', () => {
     [
       'jsonschema, with a member named message,',
       "{'to': 'a@b.example', 'message': 'Your order has shipped'} is not of type 'array'",
-      "is not of type 'array' — {'to': 'a@b.example', 'message': 'Your order has shipped'}",
+      "{'to': 'a@b.example', 'message … shipped'} is not of type 'array'",
     ],
     [
       'Joi, with a member named code,',
@@ -226,7 +228,7 @@ describe('The headline of an error', () => {
     [
       "subprocess's timeout",
       `Command '['render', '{"title": "Blue shoes"}']' timed out after 30 seconds`,
-      `timed out after 30 seconds — Command '['render', '{"title": "Blue shoes"}`,
+      `Command '['render', '{"title": … shoes"}']' timed out after 30 seconds`,
     ],
     [
       'Jackson, before the name of the field,',
@@ -386,9 +388,9 @@ describe('The headline of an error', () => {
       "Duplicate entry 'INV-1' for key 'invoice.number' — could not execute statement",
     ],
     [
-      'a long subject, and the parameters of a statement',
+      'the parameters of a statement',
       '(psycopg2.errors.NotNullViolation) null value in column "email" of relation "customers" violates not-null constraint\nDETAIL:  Failing row contains (1, null).\n\n[SQL: INSERT INTO customers VALUES (%(a)s)]\n[parameters: {\'message\': \'Dear Ann, hello\'}]',
-      'violates not-null constraint — null value in column "email" of relation "customers"',
+      'null value in column "email" of relation "customers" violates not-null constraint',
     ],
     [
       'the wrappers of Go',
@@ -398,7 +400,7 @@ describe('The headline of an error', () => {
     [
       'a request id',
       'User: arn:aws:sts::123456789012:assumed-role/billing-worker/i-0abc is not authorized to perform: sqs:SendMessage (Service: Sqs, Status Code: 403, Request ID: 7a62c49f)',
-      '403 · is not authorized to perform: sqs:SendMessage — arn:aws:sts::123456789012:assumed-role/billing-worker/i-0abc — User',
+      '403 · arn:aws:sts::123456789012:assumed-role/billing-worker/i-0abc is not authorized to perform: sqs:SendMessage — User',
     ],
     [
       'the announcement of a status',

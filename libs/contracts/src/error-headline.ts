@@ -145,7 +145,10 @@ const reasonBeside = (before: string, text: string, body: string, quotesData: bo
   const after = textAfterObject(body);
   const cause = causeIn(after);
   if (cause === '') return oneLine(proseOf(text));
-  return joined(cause, oneLine(proseOf(text.slice(0, text.length - after.length))));
+  const subject = oneLine(proseOf(text.slice(0, text.length - after.replace(/^["'\])]+/, '').length)));
+  // A sentence keeps its order, and its subject is shortened: "{"id": 7, … "shoes"} is not valid".
+  const goesOn = statement.test(after) && !cause.startsWith('[');
+  return goesOn ? `${oneLine(endsOf(subject, 30, 10))} ${cause}` : joined(cause, subject);
 };
 
 /** A member of a body can quote another body, which `depth` allows. */

@@ -105,16 +105,6 @@ const unwrapped = (part: string): string => {
   return text.slice(0, end);
 };
 
-/** Moves a subject to the end if its names and values push the words of the reason out of sight. */
-const withReasonInSight = (text: string): string => {
-  const at = text.search(reasonWord);
-  if (at < phoneCharacters - 6 || text.length <= shownCharacters) return text;
-  const before = text.slice(0, at);
-  if (!/["`\d_/@]| '/.test(before) || /\. |\([^()]*$/.test(before)) return text;
-  const verbAt = before.search(/(?:\b(?:is|are|was|were|has|have|does|do|did|been|returned) ){0,2}$/);
-  return `${text.slice(verbAt)} — ${text.slice(0, verbAt).trim()}`;
-};
-
 /** The clause that gives the reason. A whole sentence needs no word of a reason, but the start of one does. */
 const leadOf = (specific: readonly Clause[]): Clause | undefined => {
   const first = specific.find(({ text, isSentence }) => isSentence || reasonWord.test(text));
@@ -149,7 +139,7 @@ const withReasonFirst = (line: string): string => {
   const isInSight =
     lead.at - first.at <= mostLeadingCharacters && from(first).length <= 1.25 * shownCharacters;
   if (from(first).length <= phoneCharacters || isInSight) return from(first);
-  return withContext(withReasonInSight(from(lead)), clauses.slice(0, clauses.indexOf(lead)));
+  return withContext(from(lead), clauses.slice(0, clauses.indexOf(lead)));
 };
 
 /** A member of an object that prints itself as `name=value`. */
