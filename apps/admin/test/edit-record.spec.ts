@@ -51,6 +51,17 @@ const changedLines = async (page: Page): Promise<string[]> => {
 };
 
 describe('an edited payload', () => {
+  it('is mentioned on the original task and in the activity', async () => {
+    const { id, queue } = await die();
+    const page = await stage.open(`/tasks/${id}`);
+    await edit(page, 'DE0l', 'DE01');
+    const newId = await send(page, id);
+    await stage.open(`/tasks/${id}`);
+    await expectText(page, `${newId}, with an edited payload`);
+    await stage.open(`/queues/${queue}`);
+    await expectText(page, `restarted dead task ${id} with an edited payload`);
+  });
+
   it('shows its difference before it is sent, and afterwards to a viewer, with its author and reason', async () => {
     const { id } = await die();
     const author = await signInNew(stage.spool, { role: 'operator' });

@@ -1,6 +1,6 @@
 import { SpoolProblem } from '@spool/client';
 import type { PayloadEdit, TaskDetail } from '@spool/contracts';
-import { queryOptions } from '@tanstack/react-query';
+import { queryOptions, useQuery } from '@tanstack/react-query';
 import { client } from './client.js';
 
 /** The edit that gave a task its payload. */
@@ -32,6 +32,13 @@ const findEdit = async (task: TaskDetail, signal: AbortSignal): Promise<FoundEdi
   }
   return null;
 };
+
+/** Whether the restart that created a task changed the payload. That never changes, so it is read once. */
+export const useIsEdited = (id: string): boolean =>
+  useQuery({
+    queryKey: ['tasks', 'is-edited', id],
+    queryFn: async ({ signal }) => (await findTask(id, signal))?.edit !== undefined,
+  }).data === true;
 
 /** It is read again only to notice that the dead task has gone. */
 export const editQuery = (task: TaskDetail) =>

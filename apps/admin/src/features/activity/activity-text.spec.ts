@@ -11,6 +11,14 @@ describe('An entry of the activity', () => {
     [entry('queue.put', 'queue:orders'), 'created queue {target}'],
     [entry('queue.put', 'queue:orders', { before: {} }), 'changed queue {target}'],
     [entry('dead-task.restart', 'task:7'), 'restarted dead task {target} in {queue}'],
+    [
+      entry('dead-task.restart', 'task:7', { after: { payloadReplaced: true, payloadChanged: true } }),
+      'restarted dead task {target} in {queue} with an edited payload',
+    ],
+    [
+      entry('dead-task.restart', 'task:7', { after: { payloadReplaced: true, payloadChanged: false } }),
+      'restarted dead task {target} in {queue}',
+    ],
     [entry('dead-task.export', 'task', { after: { format: 'csv' } }), 'exported dead tasks in {queue}'],
     [entry('task.cancel', 'task', { after: { tasks: 1_000 }, queue: null }), 'cancelled 1,000 tasks'],
     [

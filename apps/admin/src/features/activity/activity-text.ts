@@ -68,7 +68,9 @@ const phrases: Readonly<Partial<Record<AuditAction, Phrase>>> = {
   'thread.release': 'released {target} {in}',
   'thread.resolve': ({ after }) =>
     `${resolutions[String(after?.['action'])] ?? 'decided about'} the dead task that held {target} {in}`,
-  'dead-task.restart': onTasks('restarted', 'dead task'),
+  'dead-task.restart': (entry) =>
+    onTasks('restarted', 'dead task')(entry) +
+    (entry.after?.['payloadChanged'] === true ? ' with an edited payload' : ''),
   'dead-task.delete': onTasks('deleted', 'dead task'),
   'dead-task.export': onTasks('exported', 'dead task'),
   'dead-task-group.update': describeGroup,

@@ -1,5 +1,6 @@
 import type { TaskDetail } from '@spool/contracts';
 import type { ReactNode } from 'react';
+import { useIsEdited } from '../../api/payload-edit.js';
 import { CopyIcon } from '../../ui/buttons/buttons.js';
 import { Facts } from '../../ui/page/page.js';
 import { IsolatedText, UntrustedText } from '../../ui/text/text.js';
@@ -26,6 +27,13 @@ const CopiedId = ({ label, text, children }: CopiedIdProps) => (
   <span className="copied-id">
     {children ?? <UntrustedText text={text} />}
     <CopyIcon text={text} label={`Copy the ${label}`} />
+  </span>
+);
+
+const RestartLink = ({ id }: { readonly id: string }) => (
+  <span>
+    <TaskLink id={id} />
+    {useIsEdited(id) && ', with an edited payload'}
   </span>
 );
 
@@ -72,7 +80,7 @@ export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
         'Final task of join': task.join !== undefined && <JoinLink id={task.join.id} />,
         'Follows from': task.followsFrom !== undefined && <TaskLink id={task.followsFrom} />,
         'Restarted from': restartedFrom !== undefined && <TaskLink id={restartedFrom} />,
-        'Restarted as': restartedAs !== undefined && <TaskLink id={restartedAs} />,
+        'Restarted as': restartedAs !== undefined && <RestartLink id={restartedAs} />,
         'Forwarded as': forwardedAs !== undefined && <TaskLink id={forwardedAs} />,
         'Forwarded from': deadLetter !== undefined && <TaskLink id={deadLetter.taskId} />,
         Trace: traceId !== undefined && (

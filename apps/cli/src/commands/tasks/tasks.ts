@@ -76,9 +76,11 @@ const describeEdit = ({ at, actor, reason, hasHiddenChange }: PayloadEdit): stri
 };
 
 /** Prints a task with its payload and its attempts. */
-export const showTask = async ({ output }: CommandContext, task: TaskDetail): Promise<void> => {
+export const showTask = async ({ output, client }: CommandContext, task: TaskDetail): Promise<void> => {
   if (output.isJson) return await output.document(task);
-  const { lease } = task;
+  const { lease, restartedAs } = task;
+  // The new task may be gone, or in a queue that the key does not cover.
+  const next = restartedAs === undefined ? null : await client.tasks.get(restartedAs).catch(() => null);
   const [cause, reported] = [causeOfTask(task), task.error].map(
     (error) => error && `${error.type ?? ''} ${error.message}`.trim(),
   );
@@ -112,7 +114,7 @@ export const showTask = async ({ output }: CommandContext, task: TaskDetail): Pr
     ['follow-ups', task.followUpIds?.join(', ')],
     ['restarted from', task.restartedFrom],
     ['payload edited', task.edit && describeEdit(task.edit)],
-    ['restarted as', task.restartedAs],
+    ['restarted as', next?.edit === undefined ? restartedAs : `${restartedAs}, with an edited payload`],
     ['forwarded as', task.forwardedAs],
     ['died as', task.deadLetter && `${task.deadLetter.taskId} in ${task.deadLetter.queue}`],
     ['payload', escapedJson(task.payload)],
