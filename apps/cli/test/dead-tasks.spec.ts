@@ -13,6 +13,7 @@ import { eventually, until } from '@spool/test-bed/support/eventually.js';
 import { passOn, startHttpProxy } from '@spool/test-bed/support/http-servers.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { makeMixedGroup, rareReason } from '@spool/test-bed/support/mixed-errors.js';
 import { commandLineOf } from './support/command-line.js';
 
 const spool = setUpSpool({ atEnd: expectConsistent });
@@ -53,6 +54,15 @@ describe('The command line: the DLQ and operations', () => {
     expect((await cli.json<Page<unknown>>('dead', '-q', `dry-${verb}`)).items).toHaveLength(2);
   });
 
+  it('names a group of several reasons by what its tasks share', async () => {
+    const queue = await tasks.makeQueue();
+    await makeMixedGroup(tasks, queue, 2);
+    const line = `Exception 403 Forbidden (one task: 403 · ${rareReason})`;
+    expect((await cli.run(['dead', 'groups', '-q', queue])).stdout).toContain(line);
+    expect((await cli.run(['queues', 'show', queue])).stdout).toContain(line);
+    expect((await cli.run(['dead', 'list', '-q', queue])).stdout).not.toContain('one task');
+  });
+
   it('restarts by ids, and prints each result', async () => {
     const [first = '', second = ''] = await makeDead('by-ids', 2);
     const restarted = await cli.run(['dead', 'restart', first, '999999']);
@@ -73,6 +83,9 @@ describe('The command line: the DLQ and operations', () => {
     const { results } = await cli.json<{ results: RestartResult[] }>(...edited);
     expect((await cli.run(['tasks', 'show', results[0]?.newId ?? ''])).stdout).toMatch(
       /^payload edited .* by key .*: Wrong.+IBAN$/m,
+    );
+    expect((await cli.run(['tasks', 'show', first])).stdout).toMatch(
+      /^restarted as +\d+, with an edited payload$/m,
     );
     await cli.json('dead', 'delete', second, '--yes', '--reason', 'A duplicate');
     await cli.json('dead', 'delete', third, '--yes', '--reason', '');

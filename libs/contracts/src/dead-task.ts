@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { deadFilterText, groupFilterText } from './dead-search.js';
-import { headline } from './error-headline.js';
+import { headline, sharedText } from './error-headline.js';
 import { jsonText } from './json.js';
 import { limits } from './limits.js';
 import { pageOf, paging, searchedPageOf } from './paging.js';
@@ -154,6 +154,17 @@ export type ExportColumn = (typeof exportColumns)[number];
 export const deadTaskGroupStatus = z.enum(['open', 'resolved', 'regressed']);
 export type DeadTaskGroupStatus = z.infer<typeof deadTaskGroupStatus>;
 
+/** How often each reason occurs among some dead tasks. */
+export const headlineSample = z
+  .object({
+    tasks: z.int().describe('How many tasks were read: at most the 50 newest and the 50 oldest.'),
+    headlines: z
+      .array(z.object({ headline: z.string(), count: z.int() }))
+      .describe('The four most frequent headlines. Those that differ only in ids and numbers count as one.'),
+  })
+  .describe('The headlines of the newest and the oldest dead tasks. Present wherever `messages` is.');
+export type HeadlineSample = z.infer<typeof headlineSample>;
+
 /** An error group: the dead tasks of a queue with one root cause. */
 export const deadTaskGroup = z.object({
   group: z.string(),
@@ -173,6 +184,7 @@ export const deadTaskGroup = z.object({
     .optional()
     .describe('That of the sample task. A group from release 0.4.0 or earlier has none.'),
   headline,
+  sharedText,
   deathsPerHour: z
     .array(z.int())
     .length(limits.groupHours)
@@ -184,6 +196,7 @@ export const deadTaskGroup = z.object({
     .array(z.string())
     .optional()
     .describe('A few different messages of the root causes. A list of groups does not have this field.'),
+  headlineSample: headlineSample.optional(),
   pendingIn: pendingOperations.describe(
     'The operations in which some of the newest or oldest tasks wait for their turn. A list of groups does not have this field.',
   ),

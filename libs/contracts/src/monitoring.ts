@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { meaningsOf, paragraphs } from './descriptions.js';
-import { headline } from './error-headline.js';
+import { headline, sharedText } from './error-headline.js';
 import { limits } from './limits.js';
 import { pageOf } from './paging.js';
 import { listQuery, noMembers, route } from './route.js';
@@ -64,6 +64,7 @@ export const healthProblem = z.object({
   headline: headline.describe(
     'Present if `message` quotes an error: its status and its reason in one line. It is a guess, for display only. Alerts do not have it.',
   ),
+  sharedText,
   errorType: z.string().optional().describe('The type of the error of `headline`, if it has one.'),
   numbers: z.record(z.string(), z.number()).describe('The numbers that `message` mentions, by name.'),
   isAtLeast: z

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { headlineSample } from './dead-task.js';
 import { describedEnum } from './descriptions.js';
 import { limits } from './limits.js';
 import { operationAction, operationTask, previewedGroup } from './operation.js';
@@ -77,6 +78,7 @@ export const operationPreview = z.object({
     .array(z.string())
     .optional()
     .describe('A few different messages of the root causes of the matching dead tasks.'),
+  headlineSample: headlineSample.optional(),
   queues: z.array(z.object({ queue: queueName, count, paused: z.boolean() })),
   groups: z
     .array(previewedGroup)

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { deadTaskFilter } from './dead-task.js';
 import { describedEnum } from './descriptions.js';
-import { headline } from './error-headline.js';
+import { headline, sharedText } from './error-headline.js';
 import { limits } from './limits.js';
 import { overrideTerms } from './override.js';
 import { paging } from './paging.js';
@@ -289,7 +289,7 @@ export const operation = z.object({
     ),
   firstError: rootCause
     .pick({ type: true, message: true })
-    .extend({ headline })
+    .extend({ headline, sharedText })
     .optional()
     .describe(
       'Only in a list, for `restart` and `retry`: the root cause of the first task, while that task is kept.',
@@ -344,6 +344,7 @@ export const repeatedFailure = z.object({
   message: z.string().nullable(),
   rootCause: rootCause.optional(),
   headline,
+  sharedText,
 });
 export type RepeatedFailure = z.infer<typeof repeatedFailure>;
 
@@ -364,6 +365,7 @@ export const operationGroup = z.object({
   message: z.string().nullable(),
   rootCause: rootCause.optional(),
   headline,
+  sharedText,
   canaries: z
     .array(
       z.object({
@@ -425,6 +427,7 @@ export const previewedGroup = z.object({
   message: z.string().describe('Empty for a caller without the permission `read`.'),
   rootCause: rootCause.optional(),
   headline,
+  sharedText,
 });
 export type PreviewedGroup = z.infer<typeof previewedGroup>;
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { paragraphs } from './descriptions.js';
-import { headline } from './error-headline.js';
+import { headline, sharedText } from './error-headline.js';
 import { limits } from './limits.js';
 import { noMembers, route } from './route.js';
 import { queueName, taskId } from './scalars.js';
@@ -19,6 +19,7 @@ export const recentError = z.object({
   error: z.object({ type: z.string().nullable(), message: listedMessage }),
   rootCause: rootCause.optional().describe('The innermost error in the stack trace of the latest attempt.'),
   headline,
+  sharedText,
   group: z
     .string()
     .optional()

@@ -11,6 +11,8 @@ export interface ListedCause {
   readonly rootCause?: RootCause | undefined;
   /** For display only. It may quote the end of a message, so it never goes into an alert. */
   readonly headline?: string | undefined;
+  /** What the tasks of the error's group have in common, if the headline says more than that. */
+  readonly sharedText?: string | undefined;
 }
 
 export interface ListedError extends ListedCause {
@@ -89,8 +91,7 @@ const keptMarks = 20;
 const gapMs = 3_600_000;
 
 /** A message as one short line. */
-export const listedMessage = (message: string): string => {
-  const most = limits.listedErrorCharacters;
+export const listedMessage = (message: string, most: number = limits.listedErrorCharacters): string => {
   const line = errorSummary(message)
     .replaceAll(/[\s\p{Cc}]+/gu, ' ')
     .trim();

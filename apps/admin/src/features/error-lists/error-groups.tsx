@@ -4,6 +4,7 @@ import { formatCount } from '../../ui/format.js';
 import { countColumn, timeColumn, type Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
 import { ErrorCause, errorColumnOf } from '../errors/error-cause.js';
+import { errorOfGroup } from '../errors/error-text.js';
 import { StatusBadge, type TaskStatus } from '../tasks/task-status.js';
 import '../../ui/charts/charts.css';
 
@@ -60,9 +61,9 @@ export const GroupStatusBadge = ({ status }: { readonly status: DeadTaskGroupSta
 
 const columns: readonly Column<DeadTaskGroup>[] = [
   errorColumnOf(
-    ({ errorType, message, rootCause, headline, queue, group }) => (
-      <Link to="/dlq" search={{ queue, group }} title={message}>
-        <ErrorCause compact error={{ type: errorType, message }} rootCause={rootCause} headline={headline} />
+    (row) => (
+      <Link to="/dlq" search={{ queue: row.queue, group: row.group }} title={row.sharedText ?? row.message}>
+        <ErrorCause compact {...errorOfGroup(row, row.count)} />
       </Link>
     ),
     { hasTwoLines: true, hasOwnLineOnPhone: false },

@@ -7,6 +7,7 @@ export interface ErrorRow {
   readonly error: RecentError['error'];
   readonly rootCause: RootCause | undefined;
   readonly headline: string | undefined;
+  readonly sharedText: string | undefined;
   readonly group: DeadTaskGroup | undefined;
   /** Null if none is recorded for the last day. */
   readonly attempts: number | null;
@@ -23,6 +24,7 @@ const rowOfGroup = (group: DeadTaskGroup): ErrorRow => ({
   error: { type: group.errorType, message: group.message },
   rootCause: group.rootCause,
   headline: group.headline,
+  sharedText: group.sharedText,
   group,
   attempts: null,
   dead: group.count,
@@ -60,7 +62,7 @@ export const errorRowsOf = (
       listed.reduce((sum, one) => sum + (one.queue === queue ? one.count : 0), 0);
   const rows = new Map(listed.map(rowOfGroup).map((row) => [row.key, row]));
   for (const one of recent) {
-    const { queue, error, rootCause, headline, taskId, firstAt, lastAt } = one;
+    const { queue, error, rootCause, headline, sharedText, taskId, firstAt, lastAt } = one;
     const key = keyOf(one, listed);
     const dead = hasAllDeadOf(queue) ? 0 : null;
     const first = {
@@ -69,6 +71,7 @@ export const errorRowsOf = (
       error,
       rootCause,
       headline,
+      sharedText,
       group: undefined,
       attempts: null,
       dead,

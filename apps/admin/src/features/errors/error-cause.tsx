@@ -3,7 +3,13 @@ import { useMemo, useState } from 'react';
 import { CopyText } from '../../ui/buttons/buttons.js';
 import type { Column } from '../../ui/tables/columns.js';
 import { IsolatedText, UntrustedBlock } from '../../ui/text/text.js';
-import { shownHeadline, shortTypeOf, type ListedError, type ReportedError } from './error-text.js';
+import {
+  shownHeadline,
+  shortTypeOf,
+  type ListedError,
+  type ReportedError,
+  withSharedText,
+} from './error-text.js';
 import { StackTrace } from './stack-trace.js';
 import './error-cause.css';
 
@@ -16,14 +22,16 @@ interface ErrorCauseProps extends ListedError {
 
 interface Cause extends RootCause {
   readonly headline: string;
+  readonly sharedText: string | undefined;
   readonly isOneOfSeveral: boolean;
 }
 
-const findCause = ({ error, rootCause, headline }: ListedError): Cause => {
+const findCause = ({ error, rootCause, headline, sharedText }: ListedError): Cause => {
   const [chain, ...others] = parseTrace(error.stack ?? '').chains;
   return {
     ...(rootCause ?? rootCauseOf(error, chain)),
     headline: shownHeadline({ error, rootCause, headline }),
+    sharedText,
     isOneOfSeveral: others.length > 0,
   };
 };
@@ -36,10 +44,16 @@ const functionsOf = (cause: Cause): string =>
 /** An error for a row: why it happened, and then more quietly its class and its function. */
 const CauseLines = ({ cause }: { readonly cause: Cause }) => {
   const type = shortTypeOf(cause.type ?? '');
-  const headline = cause.headline || type;
+  const headline = (cause.sharedText ?? cause.headline) || type;
   const where = functionsOf(cause) || (cause.place ?? '');
-  const origin = [headline === type ? '' : type, where && `in ${where}`].filter(Boolean).join(' ');
-  const title = [...new Set([headline, errorSummary(cause.message)])].join('\n').trim();
+  const sample = cause.sharedText === undefined ? '' : `One task: ${cause.headline}`;
+  const place = [headline === type ? '' : type, where && `in ${where}`].filter(Boolean).join(' ');
+  const origin = [sample, place].filter(Boolean).join(' · ');
+  const title = [
+    ...new Set([withSharedText(cause.headline || type, cause.sharedText), errorSummary(cause.message)]),
+  ]
+    .join('\n')
+    .trim();
   return (
     <>
       <IsolatedText className="error-headline" title={title} text={headline} />{' '}
@@ -59,9 +73,10 @@ const CauseDetails = ({ cause, where }: { readonly cause: Cause; readonly where:
   const message = errorSummary(cause.message);
   const [beginning = ''] = cause.headline.split(' … ');
   const hasHeadline = !message.replaceAll(/\s+/g, ' ').startsWith(beginning);
+  const headline = cause.sharedText ?? (hasHeadline ? cause.headline : '');
   return (
     <>
-      {hasHeadline && <IsolatedText className="error-cause-headline" text={cause.headline} />}{' '}
+      {headline !== '' && <IsolatedText className="error-cause-headline" text={headline} />}{' '}
       {(cause.type !== null || where !== '') && (
         <span className="error-cause-origin">
           {cause.type !== null && (
@@ -70,6 +85,11 @@ const CauseDetails = ({ cause, where }: { readonly cause: Cause; readonly where:
           {where !== '' && <IsolatedText className="faint" title={where} text={`in ${where}`} />}
         </span>
       )}{' '}
+      {cause.sharedText !== undefined && (
+        <p>
+          <IsolatedText text={`One task: ${cause.headline}`} />
+        </p>
+      )}
       <IsolatedText className="error-cause-message" title={message} text={message} />
     </>
   );
@@ -128,13 +148,14 @@ export const ErrorCause = ({
   error,
   rootCause,
   headline,
+  sharedText,
   compact = false,
   inline = false,
 }: ErrorCauseProps) => {
   const { type, message, stack } = error;
   const cause = useMemo(
-    () => findCause({ error: { type, message, stack }, rootCause, headline }),
-    [type, message, stack, rootCause, headline],
+    () => findCause({ error: { type, message, stack }, rootCause, headline, sharedText }),
+    [type, message, stack, rootCause, headline, sharedText],
   );
   if (inline) return <CauseLines cause={cause} />;
   return compact ? (

@@ -1,5 +1,5 @@
 /** The words by which a list names an error. */
-import { errorHeadline, type RootCause, withoutPackage } from '@spool/contracts';
+import { errorHeadline, type OperationGroup, type RootCause, withoutPackage } from '@spool/contracts';
 
 export interface ReportedError {
   readonly type: string | null;
@@ -14,7 +14,23 @@ export interface ListedError {
   readonly rootCause?: RootCause | undefined;
   /** The headline that the service found in the whole message, of which a list may have only the beginning. */
   readonly headline?: string | undefined;
+  /** What several tasks have in common, if the headline may be true of only one of them. */
+  readonly sharedText?: string | undefined;
 }
+
+type Group = Pick<OperationGroup, 'errorType' | 'message' | 'rootCause' | 'headline' | 'sharedText'>;
+
+/** The error that stands for `tasks` tasks. A single task shares its reason with no other. */
+export const errorOfGroup = (group: Group | ListedError, tasks: number): ListedError => ({
+  error: 'error' in group ? group.error : { type: group.errorType, message: group.message ?? '' },
+  rootCause: group.rootCause,
+  headline: group.headline,
+  sharedText: tasks === 1 ? undefined : group.sharedText,
+});
+
+/** A headline as plain text, behind what the tasks share if their reasons may differ. */
+export const withSharedText = (headline: string, sharedText: string | undefined): string =>
+  sharedText === undefined ? headline : `${sharedText} (one task: ${headline})`;
 
 /** The headline of an error. The service leaves out one that only repeats the message, and older replicas send none. */
 export const shownHeadline = ({ error, rootCause, headline }: ListedError): string =>
@@ -29,6 +45,9 @@ export const shortTypeOf = (type: string): string => withoutPackage(type).replac
 
 /** An error as plain text. The class follows the headline, because a message such as `'amount'` says little alone. */
 export const errorLine = (listed: ListedError): string =>
-  [shownHeadline(listed), shortTypeOf((listed.rootCause ?? listed.error).type ?? '')]
+  [
+    withSharedText(shownHeadline(listed), listed.sharedText),
+    shortTypeOf((listed.rootCause ?? listed.error).type ?? ''),
+  ]
     .filter((part) => part !== '')
     .join(' · ');

@@ -1,6 +1,6 @@
 import { lastErrorWords, type HealthProblem, type HealthProblemKind, withoutPackage } from '@spool/contracts';
 import { formatCount, formatCounted, formatDuration } from '../../ui/format.js';
-import { shortTypeOf } from '../errors/error-text.js';
+import { shortTypeOf, withSharedText } from '../errors/error-text.js';
 
 /** What is wrong in a few words, and its most telling facts. Together they have one figure. */
 type Headline = readonly [title: string, facts: string];
@@ -11,8 +11,12 @@ const tasks = (count: number): string => formatCounted(count, 'task');
 const waiting = (count: number): string => formatCounted(count, 'task waits', 'tasks wait');
 
 /** The headline of the error that a problem is about; empty for none. An older replica has it only in the message. */
-const errorOf = ({ headline, message }: HealthProblem): string =>
-  headline ?? withoutPackage(message.split(lastErrorWords).slice(1).join(lastErrorWords));
+const errorOf = ({ headline, sharedText, message, numbers }: HealthProblem): string => {
+  if (headline === undefined)
+    return withoutPackage(message.split(lastErrorWords).slice(1).join(lastErrorWords));
+  const isOfOneTask = Math.max(numbers['deadTasks'] ?? 0, numbers['recentDeaths'] ?? 0) === 1;
+  return withSharedText(headline, isOfOneTask ? undefined : sharedText);
+};
 
 const atLeast = ({ isAtLeast }: HealthProblem): string => (isAtLeast === true ? 'at least ' : '');
 

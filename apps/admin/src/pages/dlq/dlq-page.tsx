@@ -9,7 +9,7 @@ import {
   isNarrowed,
   type DlqSearch,
 } from '../../features/addresses/search.js';
-import { comparedTextOf } from '../../features/errors/error-text.js';
+import { comparedTextOf, errorOfGroup } from '../../features/errors/error-text.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { FilterIssues } from '../../features/reads/query-result.js';
 import { PayloadSearchOffer } from '../../features/search/payload-search.js';
@@ -79,9 +79,9 @@ const DeadTaskList = ({ search, onChange }: DlqViewProps) => {
   const list = useDeadTasks(filter);
   const selection = useSelection(list, filter);
   const { data: above } = useErrorGroup(filter.group, queue);
-  const errorAbove =
-    above && comparedTextOf({ ...above, error: { type: above.errorType, message: above.message } });
-  const columns = useDeadTaskColumns(list.rows, errorAbove ?? undefined);
+  const error = above && errorOfGroup(above, above.count);
+  const errorAbove = error && error.sharedText === undefined ? comparedTextOf(error) : undefined;
+  const columns = useDeadTaskColumns(list.rows, errorAbove);
   const times = useTimeFields(search);
   const issues = searchIssuesOf(search).map(({ message }) => message);
   const filtered = { search, filterIssue: times.issue };

@@ -8,6 +8,7 @@ import { deadTaskFilterOf, isNarrowed, type DlqSearch } from '../../features/add
 import { showFailure } from '../../features/changes/toasts.js';
 import { DeathsSparkline, GroupStatusBadge } from '../../features/error-lists/error-groups.js';
 import { ErrorCause } from '../../features/errors/error-cause.js';
+import { errorOfGroup } from '../../features/errors/error-text.js';
 import { SampleMessages } from '../../features/errors/sample-messages.js';
 import { PendingNotice } from '../../features/operations/pending-operations.js';
 import { PartResult } from '../../features/reads/query-result.js';
@@ -96,12 +97,12 @@ const GroupActions = ({ group, search, filterIssue }: GroupProps & FilterProps) 
 const otherMessages = 3;
 
 const GroupSummary = ({ group, ...filter }: GroupProps & FilterProps) => {
-  const { errorType, message, rootCause, headline, count, threads, firstSeenAt, lastSeenAt, status, note } =
-    group;
+  const { rootCause, count, threads, firstSeenAt, lastSeenAt, status, note } = group;
+  const error = errorOfGroup(group, count);
   return (
     <>
       <div className="group-error">
-        <ErrorCause error={{ type: errorType, message }} rootCause={rootCause} headline={headline} />
+        <ErrorCause {...error} />
       </div>
       <p className="group-facts">
         <GroupStatusBadge status={status} />
@@ -116,7 +117,8 @@ const GroupSummary = ({ group, ...filter }: GroupProps & FilterProps) => {
         {note !== null && <IsolatedText className="faint" text={`“${note}”`} />}
       </p>
       <SampleMessages
-        label="Other messages"
+        sample={error.sharedText === undefined ? undefined : group.headlineSample}
+        total={count}
         messages={group.messages
           ?.filter((other) => other !== (rootCause ?? group).message)
           .slice(0, otherMessages)}

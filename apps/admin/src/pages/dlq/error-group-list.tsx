@@ -5,6 +5,7 @@ import { useErrorGroupList } from '../../api/dead-tasks.js';
 import { queueColumn } from '../../features/addresses/links.js';
 import { DeathsSparkline, GroupStatusBadge } from '../../features/error-lists/error-groups.js';
 import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
+import { errorOfGroup } from '../../features/errors/error-text.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { FilterIssues } from '../../features/reads/query-result.js';
 import { emptyListOf, searchIssuesOf } from '../../features/search/search-text.js';
@@ -17,9 +18,14 @@ import { ErrorSelectionBar } from './error-selection-bar.js';
 
 const groupColumns: readonly Column<DeadTaskGroup>[] = [
   errorColumnOf(
-    ({ group, queue, errorType, message, rootCause, headline }) => (
-      <Link to="/dlq" search={{ group, queue }} className="error-name" title={rootCause?.message ?? message}>
-        <ErrorCause compact error={{ type: errorType, message }} rootCause={rootCause} headline={headline} />
+    (row) => (
+      <Link
+        to="/dlq"
+        search={{ group: row.group, queue: row.queue }}
+        className="error-name"
+        title={row.sharedText ?? (row.rootCause ?? row).message}
+      >
+        <ErrorCause compact {...errorOfGroup(row, row.count)} />
       </Link>
     ),
     { hasTwoLines: true },

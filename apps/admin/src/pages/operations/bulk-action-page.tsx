@@ -22,7 +22,7 @@ import {
   groupFilterOf,
   type BulkActionSearch,
 } from '../../features/addresses/search.js';
-import { errorLine } from '../../features/errors/error-text.js';
+import { errorLine, errorOfGroup } from '../../features/errors/error-text.js';
 import { SampleMessages } from '../../features/errors/sample-messages.js';
 import {
   actionTitle,
@@ -118,13 +118,18 @@ const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => 
 };
 
 /** The errors follow the button, so that no number of them moves it off the screen. */
-const Errors = ({ groups = [], messages }: Pick<OperationPreview, 'groups' | 'messages'>) => {
+const Errors = ({ groups = [], messages, headlineSample, total }: OperationPreview) => {
   const listed = groups.map((group) => (group.rootCause ?? group).message);
+  const mayBeMixed = groups.some((group) => errorOfGroup(group, group.count).sharedText !== undefined);
   return (
     <div className="page-section preview-errors">
       {groups.length > 0 && <PreviewedErrors groups={groups} />}
-      {groups.length <= 1 && (
-        <SampleMessages label="Other messages" messages={messages?.filter((one) => !listed.includes(one))} />
+      {(mayBeMixed || (groups.length <= 1 && headlineSample?.headlines.length !== 1)) && (
+        <SampleMessages
+          sample={headlineSample}
+          total={total}
+          messages={messages?.filter((one) => !listed.includes(one))}
+        />
       )}
     </div>
   );
@@ -182,8 +187,8 @@ const Examples = ({ sample = [] }: Pick<OperationPreview, 'sample'>) =>
 
 const offeredGroups = 50;
 
-const describeGroup = ({ queue, errorType, message, rootCause, headline }: DeadTaskGroup): string =>
-  `${errorLine({ error: { type: errorType, message }, rootCause, headline })} in ${queue}`;
+const describeGroup = (group: DeadTaskGroup): string =>
+  `${errorLine(errorOfGroup(group, group.count))} in ${group.queue}`;
 
 const GroupChoice = ({ queue, group }: NewOperation['filter']) => {
   const navigate = useNavigate();
@@ -356,7 +361,7 @@ export const BulkActionPage = () => {
             isOutdated={isLoading || query.isPlaceholderData || !first.isApplied}
             onPreview={() => void query.refetch()}
           />
-          {isOnDeadTasks(action) && <Errors groups={preview.groups} messages={preview.messages} />}
+          {isOnDeadTasks(action) && <Errors {...preview} />}
           <Examples sample={preview.sample} />
         </>
       )}

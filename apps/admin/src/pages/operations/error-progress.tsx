@@ -6,6 +6,7 @@ import { useMissingPermission } from '../../api/session.js';
 import { InQueue } from '../../features/addresses/queue-name.js';
 import { showFailure } from '../../features/changes/toasts.js';
 import { ErrorCause } from '../../features/errors/error-cause.js';
+import { errorOfGroup } from '../../features/errors/error-text.js';
 import { isFinished } from '../../features/operations/operation-text.js';
 import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
 import { OutcomeBar } from '../../ui/charts/outcome-bar.js';
@@ -109,18 +110,13 @@ const ErrorActions = ({ operation, group }: GroupProps) => {
 };
 
 const ErrorRow = ({ operation, group }: GroupProps) => {
-  const { queue, errorType, message, rootCause, pending, failed, undone } = group;
+  const { queue, pending, failed, undone } = group;
   const { headline, tone, notes } = describeErrorProgress(group, operation);
   const current = changedCounts(group);
   return (
     <li>
       <Link to="/dlq" search={{ group: group.group, queue }} className="plain-link error-link">
-        <ErrorCause
-          compact
-          error={{ type: errorType, message: message ?? '' }}
-          rootCause={rootCause}
-          headline={group.headline}
-        />
+        <ErrorCause compact {...errorOfGroup(group, group.total)} />
         <InQueue queue={queue} />
       </Link>
       <Canaries canaries={group.canaries} />

@@ -10,6 +10,7 @@ import { useErrorGroup } from '../../api/dead-tasks.js';
 import type { NewOperation } from '../../api/operations.js';
 import { JoinLink, QueueLink, ThreadLink } from '../../features/addresses/links.js';
 import { ErrorCause } from '../../features/errors/error-cause.js';
+import { errorOfGroup } from '../../features/errors/error-text.js';
 import { UntrustedText } from '../../ui/text/text.js';
 import { AbsoluteTime } from '../../ui/time/time.js';
 import './operations.css';
@@ -24,12 +25,8 @@ const GroupLink = ({ group, queue }: GroupLinkProps) => {
   return (
     <Link to="/dlq" search={{ group, queue }} title={`Error group ${group}`}>
       {error && (error.errorType !== null || error.message !== '') ? (
-        <ErrorCause
-          inline
-          error={{ type: error.errorType, message: error.message }}
-          rootCause={error.rootCause}
-          headline={error.headline}
-        />
+        // The operation may have changed many tasks of a group that has only one now.
+        <ErrorCause inline {...errorOfGroup(error, Infinity)} />
       ) : (
         <>
           {error === null || error?.count === 0 ? 'of tasks that are no longer kept, group' : 'group'}{' '}

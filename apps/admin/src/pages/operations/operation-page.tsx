@@ -14,6 +14,7 @@ import { useMissingPermission } from '../../api/session.js';
 import { QueueLink, TaskLink } from '../../features/addresses/links.js';
 import { showFailure } from '../../features/changes/toasts.js';
 import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
+import { errorOfGroup } from '../../features/errors/error-text.js';
 import {
   awaitsDecision,
   awaitsEnds,
@@ -214,13 +215,11 @@ const OperationFacts = ({ operation }: OperationProps) => {
 };
 
 const failureColumns: readonly Column<RepeatedFailure>[] = [
-  errorColumnOf(({ errorType, message, rootCause, headline, group }) => (
-    <Link to="/dlq" search={{ group }} className="plain-link">
+  errorColumnOf(({ message, ...row }) => (
+    <Link to="/dlq" search={{ group: row.group }} className="plain-link">
       <ErrorCause
         inline
-        error={{ type: errorType, message: message ?? 'message no longer kept' }}
-        rootCause={rootCause}
-        headline={headline}
+        {...errorOfGroup({ message: message ?? 'message no longer kept', ...row }, row.count)}
       />
     </Link>
   )),

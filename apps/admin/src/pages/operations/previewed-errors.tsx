@@ -2,14 +2,15 @@ import { limits, type PreviewedGroup } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { queueColumn } from '../../features/addresses/links.js';
 import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
+import { errorOfGroup } from '../../features/errors/error-text.js';
 import { countColumn, type Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
 
 const columns: readonly Column<PreviewedGroup>[] = [
   errorColumnOf(
-    ({ group, queue, errorType, message, rootCause, headline }) => (
-      <Link to="/dlq" search={{ group, queue }} className="plain-link error-link">
-        <ErrorCause compact error={{ type: errorType, message }} rootCause={rootCause} headline={headline} />
+    (row) => (
+      <Link to="/dlq" search={{ group: row.group, queue: row.queue }} className="plain-link error-link">
+        <ErrorCause compact {...errorOfGroup(row, row.count)} />
       </Link>
     ),
     { hasTwoLines: true },

@@ -6,6 +6,7 @@ import { queueColumn, taskColumn } from '../../features/addresses/links.js';
 import { DeathsSparkline } from '../../features/error-lists/error-groups.js';
 import { errorRowsOf, mayAwaitRetry, type ErrorRow } from '../../features/error-lists/error-rows.js';
 import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
+import { errorOfGroup } from '../../features/errors/error-text.js';
 import { PartResult } from '../../features/reads/query-result.js';
 import { PlanRetryAction } from '../../features/task-actions/retry-now.js';
 import { PageActions, Section } from '../../ui/page/page.js';
@@ -27,12 +28,9 @@ const shownRowsOf = (rows: readonly ErrorRow[]): ErrorRow[] => {
   return [...largest, ...recent.slice(0, shownErrors)];
 };
 
-const ErrorLink = ({
-  row: { queue, error, rootCause, headline, group, taskId },
-}: {
-  readonly row: ErrorRow;
-}) => {
-  const cause = <ErrorCause compact error={error} rootCause={rootCause} headline={headline} />;
+const ErrorLink = ({ row }: { readonly row: ErrorRow }) => {
+  const { queue, group, taskId, dead, attempts } = row;
+  const cause = <ErrorCause compact {...errorOfGroup(row, Math.max(dead ?? 0, attempts ?? 0))} />;
   return group === undefined ? (
     <Link to="/tasks/$taskId" params={{ taskId }}>
       {cause}

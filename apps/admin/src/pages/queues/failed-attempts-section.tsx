@@ -4,6 +4,7 @@ import { Link } from '@tanstack/react-router';
 import { taskColumn } from '../../features/addresses/links.js';
 import { mayAwaitRetry } from '../../features/error-lists/error-rows.js';
 import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
+import { errorOfGroup } from '../../features/errors/error-text.js';
 import { PartResult } from '../../features/reads/query-result.js';
 import { PlanRetryAction } from '../../features/task-actions/retry-now.js';
 import { PageActions, Section } from '../../ui/page/page.js';
@@ -11,12 +12,9 @@ import { ageColumn, countColumn, type Column } from '../../ui/tables/columns.js'
 import { DataTable } from '../../ui/tables/data-table.js';
 
 const columns: readonly Column<RecentError>[] = [
-  errorColumnOf(
-    ({ error, rootCause, headline }) => (
-      <ErrorCause inline error={error} rootCause={rootCause} headline={headline} />
-    ),
-    { hasOwnLineOnPhone: false },
-  ),
+  errorColumnOf((row) => <ErrorCause inline {...errorOfGroup(row, row.count)} />, {
+    hasOwnLineOnPhone: false,
+  }),
   countColumn('Attempts', ({ count }) => count, { showsOnPhone: false }),
   taskColumn('Last task', ({ taskId }) => taskId, { align: 'end', showsOnPhone: false }),
   ageColumn('First', ({ firstAt }) => firstAt, { showsOnPhone: false }),

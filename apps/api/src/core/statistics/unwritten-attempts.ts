@@ -51,13 +51,13 @@ export class UnwrittenAttempts {
     isUnkeptDeath: boolean,
   ): void {
     const reported = { type: error.type, message: listedMessage(error.message) };
-    const { rootCause: cause, headline } = listedCauseOf(error);
+    const { rootCause: cause, ...texts } = listedCauseOf(error, { standsForGroup: true });
     const rootCause = briefCauseOf(cause);
     const isWrapped =
       rootCause !== undefined && (rootCause.type !== reported.type || rootCause.message !== reported.message);
     const { type, message } = isWrapped ? rootCause : error;
     const key = fingerprintOf({ queue: '', type, message, stack: null });
-    const listed = { key, group: error.group ?? fingerprintOf(error), ...reported, rootCause, headline };
+    const listed = { key, group: error.group ?? fingerprintOf(error), ...reported, rootCause, ...texts };
     this.add(queueId, summaryOfFailure(mark, listed, isUnkeptDeath));
   }
 

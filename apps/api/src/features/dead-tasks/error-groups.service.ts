@@ -20,7 +20,7 @@ import { hourMs, isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/access/audit-log.js';
 import { markChanged } from '../../store/events/changes.js';
 import { deadSelectionOf } from '../../store/dead-tasks/dead-task-filter.js';
-import { findSomeOperations, readSomeMessages } from '../../store/dead-tasks/dead-task-samples.js';
+import { findSomeOperations, readSomeErrors } from '../../store/dead-tasks/dead-task-samples.js';
 import { positionOfGroup, selectErrorGroups } from '../../store/dead-tasks/error-group-search.js';
 import {
   type ErrorGroupRecord,
@@ -74,7 +74,7 @@ export class ErrorGroupsService {
       const tasks = { group, queueIds: null, threadKeys: null };
       return {
         ...response,
-        messages: await readSomeMessages(sql, tasks),
+        ...(await readSomeErrors(sql, tasks)),
         pendingIn: await hidePending(sql, await findSomeOperations(sql, tasks), caller),
       };
     });

@@ -71,7 +71,7 @@ const unkeptDeathOf = ({ attempts: { failures } }: QueueFacts): (AttemptMark & L
   const death = failures?.unkeptDeath ?? null;
   if (death === null) return null;
   const tally = failures?.errors.find(({ taskId, atMs }) => taskId === death.taskId && atMs === death.atMs);
-  return { ...death, headline: tally?.headline };
+  return { ...death, headline: tally?.headline, sharedText: tally?.sharedText };
 };
 
 export const findDeadTasks: Check = ({ queues, nowMs }) =>
@@ -114,8 +114,8 @@ export const findUnkeptDeaths: Check = ({ queues, nowMs }) =>
   });
 
 const errorOf = ({ group: { errorType: type, message }, cause }: ErrorFacts): ListedError => ({
+  ...cause,
   ...namedError({ type, message, ...cause }),
-  headline: cause?.headline,
 });
 
 const ofGroup = (

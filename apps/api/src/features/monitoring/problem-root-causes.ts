@@ -11,9 +11,9 @@ const nameGroups = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts['
   const ids = new Set(problems.map(({ subject }) => subject.id));
   const groups = facts.errors.map(({ group }) => group).filter(({ group }) => ids.has(group));
   const causes = new Map(
-    (await groupsWithRootCauses(sql, groups)).map(({ group, rootCause, headline }) => [
+    (await groupsWithRootCauses(sql, groups)).map(({ group, rootCause, headline, sharedText }) => [
       group,
-      { rootCause, headline },
+      { rootCause, headline, sharedText },
     ]),
   );
   return facts.errors.map((error) => ({ ...error, cause: causes.get(error.group.group) }));
@@ -32,6 +32,7 @@ const nameFailures = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts
   const causes = await readRootCauses(
     sql,
     ids.map((id) => ({ id, error: known.get(id) })),
+    { standsForGroup: true },
   );
   const errors = new Map([...known].map(([id, error]) => [id, { ...error, ...causes.get(id) }]));
   return new Map([...facts.failing].map(([queueId, work]) => [queueId, { ...work, errors }]));

@@ -40,12 +40,13 @@ export const lastErrorText = (error: ListedError | null | undefined): string =>
 /** The members by which a problem names the error that its message quotes. */
 export const headlineMembers = (
   error: ListedError | null | undefined,
-): Pick<HealthProblem, 'headline' | 'errorType'> => {
+): Pick<HealthProblem, 'headline' | 'sharedText' | 'errorType'> => {
   if (error === null || error === undefined) return {};
   const named = namedError(error);
   const headline = error.headline ?? errorHeadline(named);
   return {
     ...(headline === '' ? {} : { headline }),
+    ...(error.sharedText === undefined ? {} : { sharedText: error.sharedText }),
     ...(named.type === null ? {} : { errorType: named.type }),
   };
 };
@@ -53,6 +54,7 @@ export const headlineMembers = (
 /** A headline may quote the end of a message, which can hold personal data, and a sent alert cannot be erased. */
 export const withoutHeadline = ({
   headline: _headline,
+  sharedText: _sharedText,
   errorType: _errorType,
   ...problem
 }: HealthProblem): HealthProblem => problem;

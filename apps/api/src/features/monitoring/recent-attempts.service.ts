@@ -34,11 +34,12 @@ export class RecentAttemptsService {
         .filter(({ atMs }) => nowMs - atMs < recentMs)
         .sort((left, right) => right.atMs - left.atMs)
         .slice(0, limits.recentErrors)
-        .map(({ name, type, message, rootCause, headline, group, count, firstAtMs, atMs, taskId }) => ({
+        .map(({ name, type, message, group, count, firstAtMs, atMs, taskId, ...cause }) => ({
           queue: name,
           error: { type, message },
-          rootCause,
-          headline,
+          rootCause: cause.rootCause,
+          headline: cause.headline,
+          sharedText: cause.sharedText,
           group,
           count,
           firstAt: isoTime(firstAtMs),

@@ -124,7 +124,7 @@ export const resumeGroupIn = async (
 /** The maximum number of pending tasks to read when counting the blocked ones. It keeps polling an operation cheap. */
 const maxCheckedTasks = 50_000;
 
-type GroupError = Pick<OperationGroup, 'errorType' | 'message' | 'rootCause' | 'headline'>;
+type GroupError = Pick<OperationGroup, 'errorType' | 'message' | 'rootCause' | 'headline' | 'sharedText'>;
 
 /**
  * Reads each error group's error from the group's sample task. A group keeps no copy of the error text, so that
@@ -135,7 +135,11 @@ const readErrors = async (sql: Sql, groups: readonly StoredGroup[]): Promise<Map
   const sampleIds = groups.map(({ sampleTaskId }) => sampleTaskId);
   for await (const error of readDeathErrors(sql, sampleIds)) {
     const message = error.queue === '' ? null : listedMessage(error.message);
-    errors.set(error.id, { errorType: error.type, message, ...listedCauseOf(error) });
+    errors.set(error.id, {
+      errorType: error.type,
+      message,
+      ...listedCauseOf(error, { standsForGroup: true }),
+    });
   }
   return errors;
 };

@@ -15,7 +15,7 @@ import { hiddenError } from '../../shared/listed-cause.js';
 import { groupBy } from '../../shared/collections.js';
 import { Cursors, hexValue } from '../../shared/cursor.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
-import { readSomeMessages } from '../../store/dead-tasks/dead-task-samples.js';
+import { readSomeErrors } from '../../store/dead-tasks/dead-task-samples.js';
 import { countHeldBySelected } from '../../store/threads/death-holds.js';
 import { findEarlierDead } from '../../store/operations/earlier-dead.js';
 import type { WaitingFinalTask } from '../../store/operations/final-tasks.js';
@@ -101,7 +101,7 @@ export class OperationPreviewService {
       return {
         ...totals,
         threadCount: hasEveryThread ? items.length : await countThreadsTouched(sql, selection),
-        messages: mayRead(caller) ? await readSomeMessages(sql, selection) : undefined,
+        ...(mayRead(caller) ? await readSomeErrors(sql, selection) : {}),
         groups: page.after === null ? await previewGroups(sql, selection, caller) : undefined,
         lookedBackTo,
         threads: { items: threads, nextCursor },

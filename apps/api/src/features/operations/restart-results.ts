@@ -111,7 +111,8 @@ export const withFirstErrors = async (sql: Sql, operations: readonly Operation[]
     const error = errors.get(taskIds.get(operation.id) ?? '');
     if (error === undefined) return operation;
     const { type, message } = error.rootCause ?? error;
-    return { ...operation, firstError: { type, message: listedMessage(message), headline: error.headline } };
+    const { headline, sharedText } = error;
+    return { ...operation, firstError: { type, message: listedMessage(message), headline, sharedText } };
   });
 };
 

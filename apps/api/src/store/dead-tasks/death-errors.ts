@@ -44,7 +44,11 @@ export const readDeathCauses = async (
   const errors = new Map<string, ListedError>();
   for await (const error of readDeathErrors(sql, ids))
     if (error.queue !== '')
-      errors.set(error.id, { type: error.type, message: error.message, ...listedCauseOf(error) });
+      errors.set(error.id, {
+        type: error.type,
+        message: error.message,
+        ...listedCauseOf(error, { standsForGroup: true }),
+      });
   return errors;
 };
 
@@ -75,7 +79,9 @@ export const withDeathCauses = async <Task extends { readonly id: string; readon
  * cause, and its headline is that of the message alone.
  */
 export const causeOfGroup = (group: string, sample: ErrorTraits): ListedCause =>
-  listedCauseOf(fingerprintOf(sample) === group ? sample : { ...sample, stack: null });
+  listedCauseOf(fingerprintOf(sample) === group ? sample : { ...sample, stack: null }, {
+    standsForGroup: true,
+  });
 
 /** Adds {@link causeOfGroup} to each error group. */
 export const groupsWithRootCauses = async <

@@ -8,6 +8,7 @@ import { readLatestTraces } from './failed-attempts.js';
 export const readRootCauses = async (
   sql: Sql,
   tasks: readonly { readonly id: string; readonly error?: ListedError | null | undefined }[],
+  options?: { readonly standsForGroup: boolean },
 ): Promise<Map<string, ListedCause>> => {
   const failed = tasks.flatMap(({ id, error }) => (error ? { id, error } : []));
   const traces = await readLatestTraces(
@@ -18,7 +19,7 @@ export const readRootCauses = async (
     failed.map(({ id, error: { type, message } }) => {
       const trace = traces.get(id);
       // Use the trace only if it belongs to this error. An expired task's error is not that of its last attempt.
-      return [id, listedCauseOf(trace?.type === type ? trace : { type, message, stack: null })];
+      return [id, listedCauseOf(trace?.type === type ? trace : { type, message, stack: null }, options)];
     }),
   );
 };

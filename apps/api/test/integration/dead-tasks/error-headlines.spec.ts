@@ -5,6 +5,13 @@ import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { readRows } from '@spool/test-bed/support/database-faults.js';
 import { eventually } from '@spool/test-bed/support/eventually.js';
+import {
+  commonReason,
+  googleError,
+  makeMixedGroup,
+  rareReason,
+} from '@spool/test-bed/support/mixed-errors.js';
+import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { loopbackAllowed } from '@spool/test-bed/support/push-receiver.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
@@ -135,6 +142,21 @@ describe('The headline of an error', () => {
     expect(Buffer.byteLength(stored)).toBeLessThan(60 * 1024);
   });
 
+  it('fits into the summary of a queue beside the longest shared texts', async () => {
+    const queue = await here.makeQueue({ deadLetter: { mode: 'discard' } });
+    for (let index = 0; index < limits.recentErrorsPerQueue; index += 1) {
+      const name = String.fromCodePoint(0x2_00_00 + index).repeat(199);
+      const cause = `Failed ${'🙂'.repeat(90)}\nThe ${'語'.repeat(250)} is missing`;
+      const stack = `A: b\n\tat a.B.c(B.java:1)\nCaused by: ${name}: ${cause}\n\tat ${name}(B.java:2)`;
+      await die(queue, { type: '\u0001'.repeat(200), message: '🙂'.repeat(300), stack });
+    }
+    const stored = await storedFailures(queue);
+    expect(JSON.parse(stored).errors.filter((one) => 'sharedText' in one)).toHaveLength(
+      limits.recentErrorsPerQueue,
+    );
+    expect(Buffer.byteLength(stored)).toBeLessThan(60 * 1024);
+  });
+
   it('is in a push response whose message is cut', async () => {
     const { queue } = await makePush(({ response }) => response.writeHead(503).end(body), { maxAttempts: 1 });
     await untilState((await here.enqueue(queue)).id, 'DEAD');
@@ -142,5 +164,91 @@ describe('The headline of an error', () => {
     expect(await read(`/v1/queues/${queue}/push/responses`)).toMatchObject({
       items: [{ status: 503, headline }],
     });
+  });
+});
+
+describe('An error group whose reason lies outside the text that formed it', () => {
+  const shared = { sharedText: '403 Forbidden', headline: `403 · ${rareReason}` };
+  const preview = async (queue: string, call = spool.call) =>
+    (await call('POST', '/v1/operations', { action: 'delete', dryRun: true, filter: { queue } })).body;
+
+  it('has the shared text wherever one error stands for several tasks, but not in alerts', async () => {
+    const queue = await here.makeQueue();
+    await makeMixedGroup(here, queue);
+    await flush();
+    for (const path of ['dead-tasks/groups', 'recent-errors'])
+      expect((await read(`/v1/${path}?queue=${queue}`)).items).toMatchObject([{ count: 21, ...shared }]);
+    for (const kind of ['dead-tasks', 'rising-error'])
+      expect(await problemOf(queue, kind)).toMatchObject(shared);
+    const headlines = [
+      { headline: `403 · ${commonReason}`, count: 20 },
+      { headline: shared.headline, count: 1 },
+    ];
+    expect(await preview(queue)).toMatchObject({
+      groups: [shared],
+      headlineSample: { tasks: 21, headlines },
+    });
+    const { problems } = await spool.application.app.get(ProblemsService).findings();
+    expect(JSON.stringify([problems, await read(`/v1/dead-tasks?queue=${queue}`)])).not.toContain(
+      'sharedText',
+    );
+    await expectConsistent(spool);
+  });
+
+  it('has the four most frequent headlines of a sample, whatever their ids are', async () => {
+    const queue = await here.makeQueue();
+    const reasons = [
+      'Mailbox 17 is full',
+      'Mailbox 18 is full',
+      'No sender',
+      'No subject',
+      'No body',
+      'No date',
+    ];
+    for (const reason of reasons) await die(queue, googleError(reason));
+    await makeDead(
+      here,
+      queue,
+      Array.from({ length: 110 }, () => ({})),
+      { error: googleError(commonReason) },
+    );
+    const { tasks, headlines } = (await preview(queue)).headlineSample;
+    expect([tasks, headlines.map(({ count }) => count)]).toEqual([100, [94, 2, 1, 1]]);
+  });
+
+  it('shows neither to a caller who may not read the messages', async () => {
+    const queue = await here.makeQueue();
+    await makeMixedGroup(here, queue, 2);
+    const [{ group }] = await here.deadGroups(queue);
+    const call = await callerForQueues(spool, [queue], ['operate']);
+    const changed = await call('PATCH', `/v1/dead-tasks/groups/${group}`, { status: 'open' });
+    const restart = await call('POST', '/v1/operations', {
+      action: 'restart',
+      dryRun: true,
+      filter: { queue },
+    });
+    expect([changed.body, restart.body]).toMatchObject([{ count: 3 }, { groups: [{ count: 3 }] }]);
+    expect(JSON.stringify([changed.body, restart.body])).not.toMatch(
+      /Forbidden|quota|Recipient|headlineSample/,
+    );
+  });
+
+  it('R8: quotes neither the first line nor the reason of an erased task', async () => {
+    const queue = await here.makeQueue();
+    await makeMixedGroup(here, queue, 2, (reason) => ({
+      type: 'Error',
+      message: `Command failed: send ${reason === rareReason ? 'ann4711' : 'bob17'}\nsend: ${reason}`,
+    }));
+    const [{ group }] = await here.deadGroups(queue);
+    const shown = async () => {
+      await flush();
+      const paths = [`dead-tasks/groups/${group}`, `recent-errors?queue=${queue}`, `problems?queue=${queue}`];
+      const responses = await Promise.all(paths.map((path) => read(`/v1/${path}`)));
+      return JSON.stringify([responses, await preview(queue), await storedFailures(queue)]);
+    };
+    expect(await shown()).toContain('"sharedText":"Command failed: send ann4711"');
+    await new OperationCalls(spool.call).run({ action: 'erase', filter: { queue, type: 'rare' } });
+    expect(await shown()).not.toMatch(/ann4711|Recipient/);
+    await expectConsistent(spool);
   });
 });

@@ -8,22 +8,19 @@ import {
   type RetryingTask,
 } from '@spool/contracts';
 import type { CommandContext } from '../../context.js';
-import { formatCounted, formatError, formatTime, type Column } from '../../terminal.js';
+import { formatCounted, formatTime, type Column } from '../../terminal.js';
 import { describeTerms } from '../queues/limit-texts.js';
+import { formatGroupCause } from '../tasks/error-names.js';
 
 /** Names an error by its root cause, as the console does. */
-export const describeCause = ({
-  errorType,
-  message,
-  rootCause,
-  headline,
-}: Pick<OperationGroup, 'errorType' | 'message' | 'rootCause' | 'headline'>): string =>
-  rootCause === undefined
-    ? formatError(errorType, headline ?? message)
-    : formatError(rootCause.type, headline ?? rootCause.message);
+export const describeCause = (
+  error: Pick<OperationGroup, 'errorType' | 'message' | 'rootCause' | 'headline' | 'sharedText'>,
+  tasks = 1,
+): string =>
+  formatGroupCause(error.rootCause ?? { type: error.errorType, message: error.message }, error, tasks);
 
 export const describeGroup = (one: PreviewedGroup): string =>
-  `${one.count} of group ${one.group} in ${one.queue}: ${describeCause(one)}`;
+  `${one.count} of group ${one.group} in ${one.queue}: ${describeCause(one, one.count)}`;
 
 const describeResult = (group: OperationGroup): string => {
   const { verified, pending, blocked, behind, failed, undone } = group;
@@ -58,7 +55,7 @@ const groupColumns: readonly Column<OperationGroup>[] = [
   { title: 'STATE', value: stateOf },
   { title: 'TASKS', value: ({ total }) => total, align: 'right' },
   { title: 'RESULT', value: describeResult },
-  { title: 'ERROR', value: describeCause },
+  { title: 'ERROR', value: (group) => describeCause(group, group.total) },
 ];
 
 /** Prints nothing for another operation, or as JSON, where the operation has its groups. */

@@ -23,13 +23,13 @@ import { withContext, type CommandContext } from '../../context.js';
 import { CommandError, endedEarly, exitCodes, usageError } from '../../errors.js';
 import {
   formatCounted,
-  formatError,
   formatTime,
   ProgressBar,
   truncate,
   type Column,
   type ConfirmOptions,
 } from '../../terminal.js';
+import { formatGroupCause } from '../tasks/error-names.js';
 import {
   describeCause,
   describePause,
@@ -64,9 +64,8 @@ const operationColumns: readonly Column<Operation>[] = [
   { title: 'QUEUES', value: ({ queues }) => truncate(queues.join(','), textColumns) },
   {
     title: 'FIRST ERROR',
-    value: ({ firstError }) =>
-      firstError &&
-      truncate(formatError(firstError.type, firstError.headline ?? firstError.message), textColumns),
+    value: ({ firstError, total }) =>
+      firstError && truncate(formatGroupCause(firstError, firstError, total), textColumns),
   },
   { title: 'CREATED', value: ({ createdAt }) => formatTime(createdAt) },
   { title: 'BY', value: ({ createdBy }) => createdBy },
@@ -87,7 +86,7 @@ const repeatedFailureColumns: readonly Column<RepeatedFailure>[] = [
   { title: 'FAILED AGAIN', value: ({ count }) => count, align: 'right' },
   { title: 'NEW ERROR', value: ({ isNew }) => (isNew ? 'yes' : '') },
   { title: 'GROUP', value: ({ group }) => group },
-  { title: 'ERROR', value: describeCause },
+  { title: 'ERROR', value: (failure) => describeCause(failure, failure.count) },
   { title: 'SAMPLE', value: ({ sampleTaskId }) => sampleTaskId, align: 'right' },
 ];
 

@@ -9,14 +9,8 @@ import {
   type UnhandledType,
 } from '@spool/contracts';
 import type { CommandContext } from '../../context.js';
-import {
-  formatCounted,
-  formatDuration,
-  formatError,
-  formatTime,
-  type Column,
-  type Detail,
-} from '../../terminal.js';
+import { formatCounted, formatDuration, formatTime, type Column, type Detail } from '../../terminal.js';
+import { formatGroupCause } from '../tasks/error-names.js';
 import { describeAfterwards, describeLimit, describeOverride } from './limit-texts.js';
 import { pushDetails } from './push.js';
 import { describeBreakerStatus, describeBreaker } from './queues-breaker.js';
@@ -67,12 +61,12 @@ const describeUnhandled = (types: readonly UnhandledType[]): string =>
 const describeRecentError = ({
   error,
   rootCause = error,
-  headline,
   count,
   lastAt,
   taskId,
+  ...texts
 }: RecentError): string =>
-  `${formatError(rootCause.type, headline ?? rootCause.message)} (${formatCounted(count, 'attempt')}, last of task ${taskId} at ${formatTime(lastAt)})`;
+  `${formatGroupCause(rootCause, texts, count)} (${formatCounted(count, 'attempt')}, last of task ${taskId} at ${formatTime(lastAt)})`;
 
 /** An older service does not have every route. */
 const ifServed = async <Item>(

@@ -4,6 +4,7 @@ import {
   parseTrace,
   rootCauseOf,
   type HeldThread,
+  type RecentError,
   type RootCause,
   type TaskAttempt,
   type TaskDetail,
@@ -21,6 +22,16 @@ export const causeOfTask = ({ error, history }: TaskDetail): RootCause | undefin
 
 export const formatCause = (cause: RootCause | undefined, headline?: string): string | undefined =>
   cause && formatError(cause.type, headline ?? cause.message);
+
+/** The error of one task, shown for `tasks` tasks. If their reasons may differ, it leads with what they share. */
+export const formatGroupCause = (
+  { type, message }: { readonly type: string | null; readonly message: string | null },
+  { headline, sharedText }: Pick<RecentError, 'headline' | 'sharedText'>,
+  tasks: number,
+): string =>
+  sharedText === undefined || tasks === 1
+    ? formatError(type, headline ?? message)
+    : `${formatError(type, sharedText)} (one task: ${headline ?? message})`;
 
 export const formatAttemptError = (attempt: TaskAttempt): string | undefined =>
   attempt.error && formatCause(causeOfAttempt(attempt), errorHeadline(attempt.error) || undefined);
