@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { Locator, Page } from 'playwright-core';
 import { enqueue, makeDeadTask, takeOne } from '@spool/test-bed/support/picture.js';
 import { paletteField, setUpConsole, toast } from './support/console.js';
-import { expectShown, expectText } from './support/page-checks.js';
+import { expectShown } from './support/page-checks.js';
 
 const stage = setUpConsole();
 
@@ -24,7 +24,9 @@ const fillWithMarkup = async () => {
 
 /** Expects that the text is shown as text: no script ran, no image was loaded, and no link leaves the console. */
 const expectOnlyText = async (page: Page): Promise<void> => {
-  await expectText(page, 'script>');
+  // A cut name has the text in a part without a size.
+  const texts = page.getByText('script>').or(page.locator('.name', { hasText: 'script>' }));
+  await expectShown(texts.filter({ visible: true }).first());
   expect(await page.evaluate('window.ran')).toBeUndefined();
   expect(await page.locator('img[src="/x"]').count()).toBe(0);
   const links = await page
