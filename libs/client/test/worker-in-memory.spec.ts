@@ -240,6 +240,16 @@ describe('A Spool in memory', () => {
     await expect(memory.drain()).rejects.toThrow(`Task ${tasks[1]?.id} of "orders" is ready`);
   });
 
+  it('names drain({ queue }) if a follow-up waits in the queue of another service', async () => {
+    await memory.client.queues.put('parcels');
+    await enqueue('known');
+    await makeWorker({ known: (task) => task.followUp({ queue: 'parcels', payload: 1 }) }).start();
+
+    await memory.drain({ queue: 'orders' });
+    await expect(memory.drain({ timeoutMs: 1 })).rejects.toThrow(/"parcels" is ready.*drain\(\{ queue \}\)/);
+    await expect(memory.drain({ queue: 'parcels', timeoutMs: 1 })).rejects.toThrow(/for its type\.$/);
+  });
+
   it('lists members by their times, and renews a lease by the duration of its dequeue', async () => {
     const { tasks, threads } = memory.client;
     const running = await tasks.enqueue('orders', { payload: 1, threadId: 'a' });

@@ -31,7 +31,7 @@ export interface MemorySpoolOptions {
 
 /** The options of {@link MemorySpool.drain}. */
 export interface DrainOptions {
-  /** Waits for this queue only. */
+  /** Waits for this queue only. Set it if your tasks have follow-ups in the queue of another service. */
   readonly queue?: string;
   /** How long to wait, in milliseconds of real time. Defaults to 30,000, or to 2,000 while no task is running. */
   readonly timeoutMs?: number;
@@ -173,7 +173,9 @@ export class MemorySpool {
       isUntaken = mayGiveUp && !hasChanged;
     }
     if (left === undefined) return;
-    const reason = left.lease === null ? 'is ready: start a worker for its type' : 'is still in progress';
+    const otherwise = queue === undefined ? ', or wait for another queue only with drain({ queue })' : '';
+    const reason =
+      left.lease === null ? `is ready: start a worker for its type${otherwise}` : 'is still in progress';
     throw new Error(
       `Not drained within ${isUntaken ? untakenMs : timeoutMs} ms. Task ${left.id} of "${left.queue.name}" ${reason}.`,
     );
