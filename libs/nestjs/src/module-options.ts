@@ -16,7 +16,8 @@ export type WorkerDefaults = Omit<WorkerBehaviour, 'queue' | 'handlers'>;
  * The options of a processor: `jobs`, `scope` and the options of a worker.
  *
  * With `scope: Scope.REQUEST`, Nest creates a new instance of the processor for each task. That instance and its
- * dependencies can get the task with `@Inject(REQUEST)`.
+ * dependencies can get the task with `@Inject(REQUEST)`. Each call of a listener has its own instance too, for which
+ * `REQUEST` is the event.
  */
 export interface ProcessorOptions extends WorkerDefaults, Pick<ScopeOptions, 'scope'> {
   /**

@@ -66,6 +66,46 @@ describe('The guide to the outbox', () => {
   });
 });
 
+describe('The README of the NestJS module', () => {
+  it('has a request-scoped provider that serves a handler and its listeners', async () => {
+    await makeClient().queues.put('tenants', { maxAttempts: 1 });
+    await makeClient().tasks.enqueue('tenants', { payload: { tenant: 'acme' } });
+    await save(
+      'tenant.mts',
+      `${blocksOf('libs/nestjs/README.md', 'ts').find((code) => code.startsWith('// tenant.ts'))}
+      import { Module } from '@nestjs/common';
+      import { NestFactory } from '@nestjs/core';
+      import { OnTask, OnWorkerEvent, Processor, SpoolModule } from '@spool/nestjs';
+
+      const seen: Record<string, unknown> = {};
+      const note = (place: string, value: unknown) => {
+        seen[place] = value ?? null;
+        if ('died' in seen && 'taken' in seen) process.stdout.write('\\n' + JSON.stringify(seen), () => process.exit());
+      };
+
+      @Processor('tenants')
+      class Failing {
+        constructor(private readonly tenant: Tenant, @Inject(REQUEST) private readonly request: object) {}
+        @OnTask() fail() { note('handler', this.tenant.id); throw new Error('No stock.'); }
+        @OnWorkerEvent('taken') taken() { note('taken', this.tenant.id); }
+        @OnWorkerEvent('died') died(event: object) { note('died', [this.tenant.id, this.request === event]); }
+      }
+
+      const spool = SpoolModule.forRoot({ url: process.env.SPOOL_URL!, apiKey: process.env.SPOOL_API_KEY });
+      @Module({ imports: [spool], providers: [Tenant, Failing] })
+      class Shop {}
+      await NestFactory.createApplicationContext(Shop, { logger: false });`,
+    );
+    await compile('--experimentalDecorators --emitDecoratorMetadata tenant.mts');
+
+    expect(JSON.parse(lastLineOf(await run('node tenant.mjs')))).toEqual({
+      handler: 'acme',
+      taken: null,
+      died: ['acme', true],
+    });
+  });
+});
+
 describe('The README of the examples', () => {
   // The programs are on the path, where `npx` finds them in a clone.
   const [start = '', order = '', stop = '', bundle = ''] = blocksOf('examples/README.md', 'sh').map((code) =>
