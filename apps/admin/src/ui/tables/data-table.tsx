@@ -274,7 +274,8 @@ const BodyRow = <Row,>({ table, model, rowHeight, keys, neighbours }: BodyRowPro
       data-open={key === openKey}
       data-removed={removed?.has(key) ?? false}
       data-opens={onOpen !== undefined}
-      style={{ height: rowHeight, transform: `translateY(${index * rowHeight}px)` }}
+      // With a transform in place of `top`, a drag in Firefox selects from the first row.
+      style={{ height: rowHeight, top: index * rowHeight }}
       onFocus={() => keys.onFocus(index)}
       onKeyDown={(event) => {
         if (event.key !== 'Enter' || event.target !== event.currentTarget) return;
