@@ -145,6 +145,9 @@ export default {
     ...onServers('keycloak', { kinds: oneServer, setup: 'browser' }, [
       '<rootDir>/apps/admin/test/keycloak/*.spec.ts',
     ]),
+    ...onServers('browsers', { kinds: oneServer, setup: 'browser' }, [
+      '<rootDir>/apps/admin/test/browsers/*.spec.ts',
+    ]),
     ...onServers('group', { kinds: oneServer, setup: 'servers' }, [
       '<rootDir>/apps/api/test/group/*.spec.ts',
     ]),

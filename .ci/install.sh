@@ -57,6 +57,19 @@ install_browser() {
     apt_install chromium-headless-shell || true
 }
 
+# Firefox comes from conda-forge, because Ubuntu's package is a snap. It needs GTK 3, ALSA and X11 from the system.
+install_firefox_and_webkit() {
+  local suffix=''
+  # Debian 13 and Ubuntu 24.04 have renamed two of the libraries.
+  if apt-cache show libasound2t64 2>/dev/null | grep '^Package:' >/dev/null; then suffix=t64; fi
+  local libraries=("libgtk-3-0$suffix" "libasound2$suffix" libx11-xcb1)
+  { command -v WebKitWebDriver && command -v Xvfb && dpkg -s "${libraries[@]}"; } >/dev/null 2>&1 ||
+    apt_install webkit2gtk-driver xvfb "${libraries[@]}" || fail 'WebKit and Xvfb could not be installed.'
+  conda_install firefox=157.0 geckodriver=0.37.1
+  export SPOOL_TEST_FIREFOX=$bin/FirefoxApp/firefox SPOOL_TEST_GECKODRIVER=$bin/geckodriver
+  export SPOOL_TEST_WEBKIT_DRIVER=/usr/bin/WebKitWebDriver
+}
+
 install_deployment_programs() {
   conda_install kubernetes-helm=4.2.0 docker-compose=5.5.1 actionlint=1.7.12
   export SPOOL_TEST_HELM=$bin/helm SPOOL_TEST_COMPOSE=$bin/docker-compose SPOOL_TEST_ACTIONLINT=$bin/actionlint

@@ -62,10 +62,19 @@ const allParts = [
   'sdks',
   'kubernetes',
   'keycloak',
+  'browsers',
   'group',
   ...oceanBaseParts,
 ];
-const partsOnOneServer = [...Object.keys(subjects), 'package', 'languages', 'sdks', 'keycloak', 'group'];
+const partsOnOneServer = [
+  ...Object.keys(subjects),
+  'package',
+  'languages',
+  'sdks',
+  'keycloak',
+  'browsers',
+  'group',
+];
 const partsOnEachServer = ['integration', 'plans', 'size'];
 const partsOnServers = [...partsOnEachServer, ...partsOnOneServer];
 /** Leaves out the integration tests of the other server. The query plans and the prover still use both. */
@@ -181,7 +190,7 @@ async function test(options) {
   const deployments = parts.has('deployment') ? findDeploymentPrograms() : [];
   if (parts.has('deployment') && parts.size === 1 && deployments.length === 0)
     throw new Error(describeDeploymentCoverage(deployments));
-  const needsBrowser = ['console', 'package', 'keycloak'].some((part) => parts.has(part));
+  const needsBrowser = ['console', 'package', 'keycloak', 'browsers'].some((part) => parts.has(part));
   const browser = needsBrowser ? await findBrowser(root, report) : '';
   const startedAt = performance.now();
   const directory = makeTestDirectory();

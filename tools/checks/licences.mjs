@@ -22,7 +22,7 @@ const distributable = new Set([
   'Unlicense',
 ]);
 /** Licences of packages that only build and test Spool. */
-const forDevelopment = new Set([...distributable, 'CC-BY-4.0', 'MPL-2.0', 'Python-2.0']);
+const forDevelopment = new Set([...distributable, 'CC-BY-4.0', 'MPL-2.0', 'Python-2.0', 'Zlib']);
 
 const nested = /^\((.*)\)$/;
 

@@ -21,6 +21,13 @@ const browserEnvironment = () => ({
   ...(Buffer.byteLength(tmpdir()) > 55 && { TMPDIR: '/tmp' }),
 });
 
+/** Starts the browser that `CHROME_PATH` names. */
+export const launchChromium = (): Promise<Browser> => {
+  const executablePath = process.env['CHROME_PATH'];
+  if (executablePath === undefined) throw new Error('CHROME_PATH does not name a browser.');
+  return chromium.launch({ executablePath, args: browserArguments, env: browserEnvironment() });
+};
+
 const desk = { width: 1280, height: 800 };
 const timeoutMs = 30_000;
 
@@ -91,15 +98,8 @@ class ConsoleTab {
     });
   }
 
-  /** Starts the browser that `CHROME_PATH` names. */
   static async start(): Promise<ConsoleTab> {
-    const executablePath = process.env['CHROME_PATH'];
-    if (executablePath === undefined) throw new Error('CHROME_PATH does not name a browser.');
-    const browser = await chromium.launch({
-      executablePath,
-      args: browserArguments,
-      env: browserEnvironment(),
-    });
+    const browser = await launchChromium();
     const page = await browser.newPage({
       viewport: desk,
       deviceScaleFactor: takesPictures ? 2 : 1,
