@@ -8,7 +8,16 @@
  */
 import { builtInClassOf, isRecord } from './json.js';
 import { childLogger, type LogFields, type Logger } from './logger.js';
-import { attempt, isCall, isError, memberOf, secretName, textOf } from './worker/error-text.js';
+import {
+  attempt,
+  classesOf,
+  isCall,
+  isError,
+  isPlain,
+  memberOf,
+  secretName,
+  textOf,
+} from './worker/error-text.js';
 
 const httpFields: readonly unknown[] = ['request', 'response', 'config', 'headers'];
 /** Secret only in the settings of a call. A request of superagent has the last two. */
@@ -54,14 +63,6 @@ interface Part {
 
 const isPropertyKey = (key: unknown): key is string | symbol =>
   typeof key === 'string' || typeof key === 'symbol';
-
-/** The prototypes of a value, without `Object.prototype`. */
-const classesOf = (value: object): object[] => {
-  const prototype = Reflect.getPrototypeOf(value);
-  return prototype && Reflect.getPrototypeOf(prototype) ? [prototype, ...classesOf(prototype)] : [];
-};
-
-const isPlain = (value: object): boolean => classesOf(value).length === 0;
 
 /** Listing all keys of a long array would take longer than the whole search. */
 const keysOf = (value: object): (string | symbol)[] => {

@@ -28,10 +28,70 @@ export const typeOf = (error: Error): string => {
   return name === '' ? 'Error' : name.slice(0, limits.labelCharacters);
 };
 
+/** The prototypes of a value, without `Object.prototype`. */
+export const classesOf = (value: object): object[] => {
+  const prototype = Reflect.getPrototypeOf(value);
+  return prototype && Reflect.getPrototypeOf(prototype) ? [prototype, ...classesOf(prototype)] : [];
+};
+
+export const isPlain = (value: object): boolean => classesOf(value).length === 0;
+
+/**
+ * Whether a value is an instance of a class that is no error, such as a model of an ORM or a validator's finding about
+ * it. A date, a URL or an id is none, because its JSON is a single value.
+ */
+const isInstance = (value: unknown): value is object => {
+  if (!isRecord(value) || Array.isArray(value) || isError(value) || isPlain(value)) return false;
+  const toJSON = memberOf(value, 'toJSON');
+  if (typeof toJSON !== 'function') return true;
+  return isRecord(attempt((): unknown => Reflect.apply(toJSON, value, [])) ?? {});
+};
+
+/** The items of a list; none for any other value. */
+export const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+
+const reasonFields = ['message', 'msg', 'reason', 'code', 'status'];
+/** The lists in which a validator's result keeps its findings. class-validator has `children` for a nested object. */
+const findingFields = ['children', 'errors', 'issues'];
+
+/** What an instance says about a failure, without the row that it may hold; undefined if it says nothing. */
+const reasonsOf = (instance: unknown, depth = 0): object | undefined => {
+  const constraints = memberOf(instance, 'constraints');
+  const texts = Object.entries(isRecord(constraints) ? constraints : {}).filter(
+    ([, text]) => typeof text === 'string',
+  );
+  const findingsIn = (name: string): object[] =>
+    itemsOf(depth < maxCauseDepth && memberOf(instance, name)).flatMap(
+      (one) => reasonsOf(one, depth + 1) ?? [],
+    );
+  const reasons = [
+    ...reasonFields
+      .map((name) => [name, memberOf(instance, name)] as const)
+      .filter(([, value]) => typeof value === 'number' || (typeof value === 'string' && value !== '')),
+    ...(texts.length === 0 ? [] : [['constraints', Object.fromEntries(texts)] as const]),
+    ...findingFields.map((name) => [name, findingsIn(name)] as const).filter(([, found]) => found.length > 0),
+  ];
+  return reasons.length === 0 ? undefined : Object.fromEntries<unknown>(reasons);
+};
+
+/** Replaces an instance, or the instances of a list, by their reasons; undefined if nothing is left. */
+const withoutRows = (value: unknown): unknown => {
+  if (isInstance(value)) return reasonsOf(value);
+  if (!Array.isArray(value) || !value.some(isInstance)) return value;
+  const kept = [...itemsOf(value)].flatMap((item) => (isInstance(item) ? (reasonsOf(item) ?? []) : [item]));
+  return kept.length === 0 ? undefined : kept;
+};
+
+/** The fields in which the errors of TypeORM, Sequelize, Drizzle, Joi, Yup and Superstruct keep the refused row. */
+const rowFields = new Set(['parameters', 'params', '_original', 'value', 'branch']);
+
+/** The `sql` of a driver's error has the values filled in. */
+const isRowOfError = (holder: object, key: string, value: unknown): boolean =>
+  isError(holder) && (key === 'sql' || (rowFields.has(key) && isRecord(value)));
+
 const callFields = new Set(['config', 'request', 'response', 'options']);
 /** Node and superagent keep headers under other names too. */
 const secretFields = new Set(['headers', 'auth', 'header', '_header', 'rawHeaders']);
-const secretFieldInJson = new RegExp(`"(?:${[...secretFields].join('|')})":`);
 
 export const secretName =
   /token|secret|passw|credential|(?:api|access|private)[-_]?key|^auth$|authorization/i;
@@ -42,10 +102,18 @@ const hasField = (data: unknown, pattern: RegExp): boolean =>
 /** A handler can throw the settings of a call by themselves, such as the `config` of an error of axios. */
 export const isCall = (data: object): boolean => 'url' in data && 'method' in data;
 
-/** JSON without the headers and credentials of calls. Outside an error or a call, `auth` may be the reason itself. */
-const jsonWithoutSecrets = (data: unknown): string => {
+/**
+ * JSON without the rows of instances, and without the headers and credentials of calls. Outside an error or a call,
+ * `auth` may be the reason itself.
+ */
+const jsonWithoutSecrets = (data: unknown): string | undefined => {
   const isInCall = new Map<unknown, boolean>();
-  return JSON.stringify(data, function (this: object, key, value: unknown) {
+  return JSON.stringify(data, function (this: object, key, json: unknown) {
+    // `json` is what `toJSON` has returned, so only the holder shows whether it was an error or an instance.
+    const original = isRecord(json) ? memberOf(this, key) : json;
+    const reduced = original === data ? original : withoutRows(original);
+    const value = Object.is(reduced, original) ? json : reduced;
+    if (isRowOfError(this, key, value)) return undefined;
     const isInside = isInCall.get(this) === true || isCall(this);
     // Many APIs explain a refusal in `header`. Superagent keeps its own beside `req`.
     const isOfCall =
@@ -53,8 +121,7 @@ const jsonWithoutSecrets = (data: unknown): string => {
         ? 'req' in this || isCall(this) || (isInside && hasField(value, secretName))
         : isInside;
     if (secretFields.has(key) && (isOfCall || hasField(value, /authorization|cookie/i))) return undefined;
-    // `value` is what `toJSON` has returned, so only the holder shows whether it was an error.
-    if (isRecord(value)) isInCall.set(value, isInside || callFields.has(key) || isError(memberOf(this, key)));
+    if (isRecord(value)) isInCall.set(value, isInside || callFields.has(key) || isError(original));
     return value;
   });
 };
@@ -62,9 +129,12 @@ const jsonWithoutSecrets = (data: unknown): string => {
 export const textOf = (thrown: unknown): string => {
   if (typeof thrown === 'string') return thrown;
   try {
-    // A replacer is several times slower, and most data needs none.
-    const text = JSON.stringify(thrown) ?? String(thrown);
-    return secretFieldInJson.test(text) ? jsonWithoutSecrets(thrown) : text;
+    // An instance that is thrown by itself is all there is, so it stays whole unless it has a text that explains it.
+    const reduced = withoutRows(thrown);
+    const isExplained =
+      Array.isArray(thrown) ||
+      ['message', 'reason', 'constraints', ...findingFields].some((name) => memberOf(reduced, name));
+    return jsonWithoutSecrets(isExplained ? (reduced ?? []) : thrown) ?? String(thrown);
   } catch {
     return 'Something was thrown that has no text.';
   }
@@ -134,17 +204,18 @@ const innermostOf = (error: unknown, seen: ReadonlySet<unknown>): unknown => {
 /** Prints the `cause` of an error and the `errors` of an AggregateError, recursively and without repeats. */
 function* causesOf(error: unknown, seen: Set<unknown>, depth: number): Generator<string, void, undefined> {
   if (!isError(error)) return;
-  const errors = memberOf(error, 'errors');
-  const members: unknown[] = Array.isArray(errors) ? errors : [];
+  const members = itemsOf(memberOf(error, 'errors'));
   for (const [index, next] of [causeOf(error), ...members].entries()) {
     if (next === undefined || next === null || seen.has(next)) continue;
     if (depth > maxCauseDepth || seen.size > maxCauses) return yield '\nFurther causes are left out.';
     // At the maximum depth, skip to the root cause, because it decides the error group.
     const cause = depth === maxCauseDepth ? innermostOf(next, seen) : next;
+    const shown = attempt(() => [withoutRows(cause)]) ?? [cause];
+    if (shown[0] === undefined) continue;
     if (cause !== next) yield '\nSome causes are left out.';
     seen.add(cause);
     const label = index === 0 ? 'Caused by' : `Error ${index} of ${members.length}`;
-    yield `\n${label}: ${shortenStack(traceOf(cause), causeBytes)}`;
+    yield `\n${label}: ${shortenStack(traceOf(shown[0]), causeBytes)}`;
     yield* causesOf(cause, seen, depth + 1);
   }
 }

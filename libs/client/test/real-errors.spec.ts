@@ -1,0 +1,87 @@
+// @slow It installs ORMs and validators.
+// @installs tools/testing/third-party
+import { once } from 'node:events';
+import { createRequire } from 'node:module';
+import { type AddressInfo, createServer } from 'node:net';
+import { expect, it } from '@jest/globals';
+import { errorHeadline } from '@spool/contracts';
+import { failureOf } from '../src/worker/errors.js';
+
+const require = createRequire(new URL('../../../tools/testing/third-party/', import.meta.url));
+const [sequelize, mongoose, validator, joi, yup] = [
+  'sequelize',
+  'mongoose',
+  'class-validator',
+  'joi',
+  'yup',
+].map((name) => require(name));
+
+const row = { email: 'nobody', password: 'hunter2' };
+const wrap = (cause: unknown) => Promise.reject(new Error('The import failed.', { cause }));
+
+const validateModel = () =>
+  new sequelize.Sequelize({ dialect: 'mysql' })
+    .define('user', {
+      email: { type: sequelize.STRING, validate: { isEmail: true } },
+      password: sequelize.STRING,
+    })
+    .build(row)
+    .validate();
+
+class User {
+  email = row.email;
+  password = row.password;
+}
+class Order {
+  user = new User();
+}
+validator.IsEmail()(User.prototype, 'email');
+validator.ValidateNested()(Order.prototype, 'user');
+
+const Document = mongoose.model('user', new mongoose.Schema({ email: String, password: String }));
+const connectToNothing = async () => {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), 'close');
+  return mongoose.connect(`mongodb://127.0.0.1:${port}/shop`, { serverSelectionTimeoutMS: 2_000 });
+};
+
+it.each<[string, () => Promise<unknown>, string]>([
+  ['Sequelize', validateModel, 'isEmail on email failed'],
+  [
+    'Sequelize, among settled promises',
+    () => Promise.allSettled([validateModel()]).then(wrap),
+    'isEmail on email failed',
+  ],
+  ['class-validator', () => validator.validateOrReject(new User()), 'email must be an email'],
+  [
+    'class-validator, nested and as a cause',
+    () => validator.validate(new Order()).then(wrap),
+    'email must be an email',
+  ],
+  ['Mongoose, without its database', connectToNothing, 'ECONNREFUSED'],
+  ['Mongoose, with a document as the cause', () => wrap(new Document(row)), 'The import failed'],
+  [
+    'Joi, in a list',
+    () => wrap([joi.object({ email: joi.string().email() }).unknown().validate(row).error]),
+    'must be a valid email',
+  ],
+  [
+    'Yup, in a list',
+    () =>
+      yup
+        .object({ email: yup.string().email() })
+        .validate(row)
+        .catch((error) => wrap([error])),
+    'must be a valid email',
+  ],
+])(
+  'an error of %s is stored with its reason, and without the row',
+  async (_, fail, reason) => {
+    const { error } = await fail().then(() => Promise.reject(new Error('It did not fail.')), failureOf);
+    expect(JSON.stringify(error)).not.toContain(row.password);
+    expect(errorHeadline({ ...error, stack: error.stack ?? null })).toContain(reason);
+  },
+  30_000,
+);
