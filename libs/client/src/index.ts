@@ -45,6 +45,7 @@ export type { Joins } from './joins.js';
 export { withDates, type Serializable, type WithDates } from './json.js';
 export { JsonText, parseKeepingPayloads } from './json-text.js';
 export type { LogFields, Logger } from './logger.js';
+export { printableError } from './printable-error.js';
 export type { Events, Health, Problems, SpoolEvent, Statistics, Workers } from './monitoring.js';
 export type { Overrides } from './overrides.js';
 export type { PutCondition, Queues } from './queues.js';

@@ -1,0 +1,44 @@
+import { inspect } from 'node:util';
+import { expect, it } from '@jest/globals';
+import { printableError } from './printable-error.js';
+
+class QuotaError extends Error {
+  readonly code = 'QUOTA';
+  readonly #left = 3;
+
+  get left() {
+    return this.#left;
+  }
+
+  describe() {
+    return `${this.#left} left`;
+  }
+}
+
+it('adds the messages to the JSON of an error, and changes nothing else', () => {
+  const error = new QuotaError('Exceeded.', { cause: new Error('429') });
+  const printable = printableError(error) as QuotaError;
+
+  expect(JSON.parse(JSON.stringify(printable))).toEqual({
+    message: 'Exceeded.',
+    code: 'QUOTA',
+    causes: ['Error: 429'],
+  });
+  expect(printable).toBeInstanceOf(QuotaError);
+  expect([printable.left, printable.describe(), printable.stack]).toEqual([3, '3 left', error.stack]);
+  expect(inspect(printable)).toContain(inspect(error).slice(0, 200));
+  expect(JSON.stringify(error)).toBe('{"code":"QUOTA"}');
+});
+
+it('lists at most ten causes, also of a cycle', () => {
+  const error = new AggregateError(Array.from({ length: 30 }, () => new Error('One.')));
+  error.errors.unshift(error);
+  expect(JSON.parse(JSON.stringify(printableError(error))).causes).toHaveLength(10);
+});
+
+it.each([undefined, 'text', { message: 1 }, Object.assign(new Error('Hidden.'), { toJSON: () => 'Own.' })])(
+  'returns %p as it is',
+  (value) => {
+    expect(printableError(value)).toBe(value);
+  },
+);
