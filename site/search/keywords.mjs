@@ -36,6 +36,7 @@ export const keywords = {
     'sdk library pip celery rq asyncio async await flask pydantic gil multiprocessing ' +
     'cpu bound pytest sqlalchemy',
   'docs/guides/fastapi.md': 'starlette uvicorn asgi lifespan',
+  'docs/guides/go.md': 'golang goroutine slog river asynq sdk library',
   'docs/guides/outbox.md': 'transactional atomic commit rollback dual write same transaction relay prisma',
   'docs/guides/testing.md':
     'mock fake stub in memory jest vitest integration test junit pytest without server',

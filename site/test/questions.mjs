@@ -27,7 +27,7 @@ export const questions = [
   ['Is delivery exactly once or at least once?', 'concepts'],
   ['How long are completed tasks kept?', 'guarantees', 'queue-settings'],
   ['How do I change the port that the server listens on?', 'settings', 'install'],
-  ['Can I write a worker in Go?', 'worker-protocol', 'workers'],
+  ['Can I write a worker in Go?', 'guides/go', 'worker-protocol', 'workers'],
   ['How do I make important jobs jump the line?', 'priorities-and-limits'],
   ['What happens if my worker crashes in the middle of a job?', 'workers', 'concepts'],
   ['How do I get the result of a task?', 'http-examples', 'rest', 'client/'],
