@@ -84,11 +84,14 @@ install_curl_and_jq() {
   { command -v curl && command -v jq; } >/dev/null || apt_install curl jq || fail 'curl and jq could not be installed.'
 }
 
-# An older Go fetches the version that go.mod names.
+# An older Go fetches the version that go.mod names. The race detector needs cgo, and so a C compiler.
 install_go() {
-  command -v go >/dev/null && return
-  conda_install go-nocgo=1.26.3
-  PATH=$PATH:$bin
+  { command -v gcc && [ -e /usr/include/stdlib.h ]; } >/dev/null ||
+    apt_install gcc libc6-dev || fail 'A C compiler could not be installed.'
+  [ "$(go env CGO_ENABLED 2>/dev/null)" != 1 ] || return 0
+  conda_install go-cgo=1.26.3
+  # Conda's Go looks for conda's compiler, which works only in an activated environment.
+  export PATH=$bin:$PATH CC=gcc CGO_ENABLED=1
 }
 
 install_debootstrap() {

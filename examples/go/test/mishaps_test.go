@@ -1,0 +1,331 @@
+// These tests cover what the conformance suite does not. They need a server in
+// SPOOL_URL and SPOOL_API_KEY, which "npm run test:languages" starts.
+package test
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"math"
+	"net/http"
+	"os"
+	"runtime"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"examples/spool"
+)
+
+type object = map[string]any
+
+// stage is a queue whose tasks have two attempts, with a client and a worker's log.
+type stage struct {
+	*testing.T
+	queue  string
+	client *spool.Client
+	mu     sync.Mutex
+	log    bytes.Buffer
+}
+
+type detail struct {
+	State   string
+	Attempt int
+	Result  json.RawMessage
+	Error   struct{ Type, Message string }
+	History []struct{ Error struct{ Stack string } }
+}
+
+func newStage(t *testing.T) *stage {
+	t.Parallel()
+	client, err := spool.NewClient(os.Getenv("SPOOL_URL"), os.Getenv("SPOOL_API_KEY"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := &stage{T: t, queue: "go-" + strings.ToLower(rand.Text()), client: client}
+	s.call("PUT", "queues/"+s.queue, `{"maxAttempts":2,"keepaliveTimeoutMs":6000,"backoff":{"type":"fixed","initialMs":0}}`, nil)
+	return s
+}
+
+func (s *stage) Write(line []byte) (int, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.log.Write(line)
+}
+
+func (s *stage) logged(text string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return strings.Contains(s.log.String(), text)
+}
+
+func (s *stage) check(holds bool, found ...any) {
+	s.Helper()
+	if !holds {
+		s.Fatalf("found %.2000s", fmt.Sprintf("%+v", found))
+	}
+}
+
+func (s *stage) until(holds func() bool) {
+	s.Helper()
+	for start := time.Now(); !holds(); time.Sleep(20 * time.Millisecond) {
+		s.check(time.Since(start) < time.Minute, "no end of the wait")
+	}
+}
+
+func (s *stage) call(method, path, body string, response any) {
+	s.Helper()
+	request, err := http.NewRequest(method, os.Getenv("SPOOL_URL")+"/v1/"+path, strings.NewReader(body))
+	s.check(err == nil, err)
+	request.Header.Set("Authorization", "Bearer "+os.Getenv("SPOOL_API_KEY"))
+	request.Header.Set("Content-Type", "application/json")
+	reply, err := http.DefaultClient.Do(request)
+	s.check(err == nil, err)
+	defer reply.Body.Close()
+	text, err := io.ReadAll(reply.Body)
+	s.check(err == nil && reply.StatusCode < 300, err, string(text))
+	s.check(response == nil || json.Unmarshal(text, response) == nil, string(text))
+}
+
+func (s *stage) enqueue(task spool.NewTask) string {
+	s.Helper()
+	id, err := s.client.Enqueue(s.Context(), s.queue, task)
+	s.check(err == nil, err)
+	return id
+}
+
+func (s *stage) read(id string, waitMs int) (task detail) {
+	s.Helper()
+	s.call("GET", fmt.Sprintf("tasks/%s?waitMs=%d", id, waitMs), "", &task)
+	return task
+}
+
+func (s *stage) ended(task spool.NewTask) detail { return s.read(s.enqueue(task), 30_000) }
+
+// start runs a worker, and returns the function that stops it.
+func (s *stage) start(config spool.Config) (*spool.Worker, func() error) {
+	config.Queue, config.Logger = s.queue, slog.New(slog.NewTextHandler(s, nil))
+	worker, done := spool.NewWorker(s.client, config), make(chan error)
+	ctx, cancel := context.WithCancel(context.Background())
+	go func() { done <- worker.Run(ctx) }()
+	stop := sync.OnceValue(func() error {
+		cancel()
+		return <-done
+	})
+	s.Cleanup(func() { stop() })
+	return worker, stop
+}
+
+type transport func(*http.Request) (*http.Response, error)
+
+func (t transport) RoundTrip(request *http.Request) (*http.Response, error) { return t(request) }
+
+func (s *stage) intercept(t transport) { s.client.HTTPClient.Transport = t }
+
+var forward = http.DefaultTransport.RoundTrip
+
+func returning(result any, err error) spool.Handler {
+	return func(context.Context, *spool.Task) (any, error) { return result, err }
+}
+
+type orderError struct{ text string }
+
+func (e *orderError) Error() string { return e.text }
+
+type panickingJSON struct{}
+
+func (panickingJSON) MarshalJSON() ([]byte, error) { panic("no JSON") }
+
+func TestFailsAttemptAndKeepsSlot(t *testing.T) {
+	s := newStage(t)
+	cases := map[string]struct {
+		handle        spool.Handler
+		attempts      int
+		kind, message string
+	}{
+		"panic":     {func(context.Context, *spool.Task) (any, error) { panic("boom") }, 2, "panic", "boom"},
+		"goexit":    {func(context.Context, *spool.Task) (any, error) { runtime.Goexit(); return nil, nil }, 2, "panic", "runtime.Goexit"},
+		"typed nil": {returning(nil, (*orderError)(nil)), 2, "NIL_ERROR", "nil *test.orderError"},
+		"bytes":     {returning(nil, &orderError{"a\xff\x00b"}), 2, "*test.orderError", "a\uFFFD"},
+		"password":  {returning(nil, &orderError{"dial mysql://ann:hunter2@db/shop"}), 2, "*test.orderError", "mysql://ann:***@db/shop"},
+		"huge":      {returning(nil, &orderError{strings.Repeat("€", 2<<20)}), 2, "*test.orderError", "€€€"},
+		"wrapped":   {returning(nil, fmt.Errorf("ship: %w", spool.NoRetry(&orderError{"gone"}))), 1, "*test.orderError", "ship: gone"},
+		"past":      {returning(nil, spool.RetryAfter(-time.Hour, &orderError{"late"})), 2, "*test.orderError", "late"},
+		"payload":   {spool.Typed(func(context.Context, *spool.Task, int) (any, error) { return nil, nil }), 1, "INVALID_PAYLOAD", "string"},
+		"follow-up": {func(_ context.Context, task *spool.Task) (any, error) {
+			task.FollowUp("", spool.NewTask{Payload: math.NaN()})
+			return nil, nil
+		}, 1, "FOLLOW_UP_REFUSED", "NaN"},
+	}
+	handlers := map[string]spool.Handler{}
+	for name, c := range cases {
+		handlers[name] = c.handle
+	}
+	_, stop := s.start(spool.Config{Handlers: handlers, Concurrency: 1})
+	for name, c := range cases {
+		task := s.ended(spool.NewTask{Type: name, Payload: "text"})
+		s.check(task.State == "DEAD" && task.Attempt == c.attempts, name, task)
+		s.check(task.Error.Type == c.kind && strings.Contains(task.Error.Message, c.message), name, task)
+		s.check(strings.Contains(task.History[0].Error.Stack, "mishaps_test.go") == (c.kind == "panic"), name, task)
+	}
+	s.check(stop() == nil && !s.logged("hunter2"))
+	s.check(s.logged(`level=WARN msg="The attempt failed"`) && s.logged(`level=ERROR msg="The task died"`))
+}
+
+func TestCompletesWithoutResultThatCannotBeStored(t *testing.T) {
+	s := newStage(t)
+	handlers := map[string]spool.Handler{
+		"large": returning(strings.Repeat("x", 70_000), nil),
+		"huge":  returning(strings.Repeat("x", 17<<20), nil),
+		"nan":   returning(math.NaN(), nil),
+		"panic": returning(panickingJSON{}, nil),
+	}
+	_, stop := s.start(spool.Config{Handlers: handlers})
+	for name := range handlers {
+		task := s.ended(spool.NewTask{Type: name})
+		s.check(task.State == "COMPLETED" && task.Attempt == 1 && len(task.Result) <= len("null"), name, task)
+	}
+	s.check(stop() == nil && s.logged("completed without its result"))
+}
+
+func TestKeepsNumbersExactInInterfaces(t *testing.T) {
+	s := newStage(t)
+	s.start(spool.Config{Handlers: map[string]spool.Handler{
+		"": spool.Typed(func(_ context.Context, _ *spool.Task, payload object) (any, error) { return payload, nil }),
+	}})
+	result, err := s.client.Wait(s.Context(), s.enqueue(spool.NewTask{Payload: object{"id": uint64(math.MaxUint64)}}))
+	s.check(err == nil && string(result) == `{"id":18446744073709551615}`, string(result), err)
+}
+
+func TestKeepsLongIDs(t *testing.T) {
+	s := newStage(t)
+	const id = "9223372036854775807"
+	s.intercept(func(*http.Request) (*http.Response, error) {
+		return &http.Response{StatusCode: 201, Body: io.NopCloser(strings.NewReader(`{"tasks":[{"id":"` + id + `"}]}`))}, nil
+	})
+	s.check(s.enqueue(spool.NewTask{}) == id)
+}
+
+func TestChoosesHandlerByType(t *testing.T) {
+	s := newStage(t)
+	s.start(spool.Config{Handlers: map[string]spool.Handler{"a": returning(1, nil)}, Fallback: returning(2, nil)})
+	for name, result := range map[string]string{"a": "1", "b": "2", "": "2"} {
+		task := s.ended(spool.NewTask{Type: name})
+		s.check(string(task.Result) == result, name, task)
+	}
+}
+
+func TestSendsManyLogLinesAndRefusesLargeProgress(t *testing.T) {
+	s := newStage(t)
+	s.start(spool.Config{Fallback: func(_ context.Context, task *spool.Task) (any, error) {
+		for i := range 150 {
+			task.Logf("line %d \xff", i)
+		}
+		return task.Progress(strings.Repeat("x", 9_000)) != nil, nil
+	}})
+	id := s.enqueue(spool.NewTask{})
+	s.check(string(s.read(id, 30_000).Result) == "true")
+	var log struct{ Lines []struct{ Message string } }
+	s.call("GET", "tasks/"+id+"/logs", "", &log)
+	s.check(len(log.Lines) == 150 && log.Lines[149].Message == "line 149 \uFFFD", log)
+}
+
+func TestReportsHandlerThatIgnoresItsContext(t *testing.T) {
+	s := newStage(t)
+	started, cause := make(chan struct{}), make(chan error, 1)
+	worker, stop := s.start(spool.Config{Concurrency: 1, GracePeriod: time.Millisecond, Fallback: func(ctx context.Context, _ *spool.Task) (any, error) {
+		close(started)
+		<-ctx.Done()
+		cause <- context.Cause(ctx)
+		<-t.Context().Done()
+		return nil, nil
+	}})
+	id := s.enqueue(spool.NewTask{})
+	<-started
+	s.check(worker.Health() == nil)
+	s.call("POST", "tasks/"+id+"/take-back", "{}", nil)
+	s.check(<-cause == spool.ErrLeaseEnded)
+	s.until(func() bool { return worker.Health() == spool.ErrHandlersStuck })
+	s.check(stop() == spool.ErrHandlersStuck && s.logged("ignores the end of its context"))
+}
+
+func TestWorksOnceMissingQueueExists(t *testing.T) {
+	s := newStage(t)
+	s.queue += "-later"
+	var refusal *spool.Error
+	_, err := s.client.Enqueue(t.Context(), s.queue, spool.NewTask{})
+	s.check(errors.As(err, &refusal) && refusal.Code == "queue_not_found", err)
+	worker, _ := s.start(spool.Config{Fallback: returning(nil, nil)})
+	s.until(func() bool { return errors.As(worker.Health(), &refusal) && refusal.Code == "queue_not_found" })
+	s.call("PUT", "queues/"+s.queue, "{}", nil)
+	s.check(s.ended(spool.NewTask{}).State == "COMPLETED" && worker.Health() == nil && s.logged("works again"))
+}
+
+func TestEnqueueRespectsRetryAfter(t *testing.T) {
+	s := newStage(t)
+	statuses := []int{429, 503}
+	s.intercept(func(request *http.Request) (*http.Response, error) {
+		if len(statuses) == 0 {
+			return forward(request)
+		}
+		status := statuses[0]
+		statuses = statuses[1:]
+		return &http.Response{StatusCode: status, Header: http.Header{"Retry-After": {"1"}}, Body: http.NoBody}, nil
+	})
+	start := time.Now()
+	s.enqueue(spool.NewTask{})
+	s.check(time.Since(start) >= 2*time.Second, time.Since(start))
+}
+
+func TestStopGivesBackTaskOfAbortedDequeue(t *testing.T) {
+	s := newStage(t)
+	id, leased := s.enqueue(spool.NewTask{}), make(chan struct{})
+	s.intercept(func(request *http.Request) (*http.Response, error) {
+		response, err := forward(request)
+		if err != nil || !strings.HasSuffix(request.URL.Path, "/dequeue") {
+			return response, err
+		}
+		response.Body.Close()
+		close(leased)
+		<-request.Context().Done()
+		return nil, request.Context().Err()
+	})
+	_, stop := s.start(spool.Config{Fallback: returning(nil, nil)})
+	<-leased
+	s.check(s.read(id, 0).State == "IN_PROGRESS" && stop() == nil)
+	task := s.read(id, 0)
+	s.check(task.State == "ENQUEUED" && task.Attempt == 0, task)
+}
+
+func TestStopKeepsContextOfRunningHandlers(t *testing.T) {
+	s := newStage(t)
+	var started atomic.Int32
+	_, stop := s.start(spool.Config{Concurrency: 50, Fallback: func(ctx context.Context, _ *spool.Task) (any, error) {
+		started.Add(1)
+		time.Sleep(time.Second)
+		return nil, ctx.Err()
+	}})
+	ids, err := s.client.EnqueueBatch(t.Context(), s.queue, make([]spool.NewTask, 50))
+	s.check(err == nil, err)
+	s.until(func() bool { return started.Load() == 50 })
+	s.check(stop() == nil)
+	for _, id := range ids {
+		s.check(s.read(id, 0).State == "COMPLETED", id)
+	}
+}
+
+func TestRefusesBadSetup(t *testing.T) {
+	s := newStage(t)
+	for _, url := range []string{"", "spool:3000", "http://ann:hunter2@bad host"} {
+		_, err := spool.NewClient(url, "key")
+		s.check(err != nil && !strings.Contains(err.Error(), "hunter2"), url, err)
+	}
+	s.check(spool.NewWorker(s.client, spool.Config{Queue: s.queue}).Run(t.Context()) != nil)
+}
