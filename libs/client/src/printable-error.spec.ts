@@ -1,4 +1,4 @@
-import { inspect } from 'node:util';
+import { inspect, types } from 'node:util';
 import { expect, it } from '@jest/globals';
 import { printableError } from './printable-error.js';
 
@@ -26,8 +26,18 @@ it('adds the messages to the JSON of an error, and changes nothing else', () => 
   });
   expect(printable).toBeInstanceOf(QuotaError);
   expect([printable.left, printable.describe(), printable.stack]).toEqual([3, '3 left', error.stack]);
-  expect(inspect(printable)).toContain(inspect(error).slice(0, 200));
+  expect(inspect(printable)).toBe(inspect(error));
+  expect(types.isNativeError(printable)).toBe(true);
+  expect(structuredClone(printable).message).toBe('Exceeded.');
   expect(JSON.stringify(error)).toBe('{"code":"QUOTA"}');
+});
+
+it('lists a cause that is no error, without a row', () => {
+  const row = new (class User {
+    password = 'hunter2';
+  })();
+  const error = new AggregateError(['gone', row], 'Failed.', { cause: { code: '23505' } });
+  expect(JSON.parse(JSON.stringify(printableError(error))).causes).toEqual(['{"code":"23505"}', 'gone']);
 });
 
 it('lists at most ten causes, also of a cycle', () => {

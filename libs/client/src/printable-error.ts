@@ -1,45 +1,65 @@
 import { withoutUrlPasswords } from '@spool/contracts';
-import { attempt, causeOf, isError, itemsOf, memberOf, messageOf, typeOf } from './worker/error-text.js';
+import {
+  attempt,
+  causeOf,
+  classesOf,
+  isError,
+  itemsOf,
+  memberOf,
+  messageOf,
+  typeOf,
+  withoutRows,
+} from './worker/error-text.js';
 
 const maxCauses = 10;
 
-/** The errors behind an error, such as "Error: connect ECONNREFUSED" behind "fetch failed". */
+/** The causes of an error, such as "Error: connect ECONNREFUSED" behind "fetch failed". */
 const causesOf = (error: Error): string[] => {
-  const all = new Set([error]);
-  // The loop also visits the errors that it adds.
-  for (const one of all) {
-    const next = [causeOf(one), ...itemsOf(memberOf(one, 'errors'))];
-    for (const cause of next) if (isError(cause) && all.size <= maxCauses) all.add(cause);
-  }
-  return [...all].slice(1).map((cause) => `${typeOf(cause)}: ${messageOf(memberOf(cause, 'message'))}`);
+  const all = new Set<unknown>([error]);
+  // The loop also visits the causes that it adds.
+  for (const one of all)
+    for (const next of [causeOf(one), ...itemsOf(isError(one) && memberOf(one, 'errors'))]) {
+      const cause = all.size <= maxCauses ? withoutRows(next) : undefined;
+      if (cause !== undefined && cause !== null) all.add(cause);
+    }
+  return [...all]
+    .slice(1)
+    .map((cause) =>
+      isError(cause) ? `${typeOf(cause)}: ${messageOf(memberOf(cause, 'message'))}` : messageOf(cause),
+    );
 };
 
-const viewOf = (error: Error): Error => {
-  // An error with `toJSON` decides for itself what JSON shows.
-  if ('toJSON' in error || !Object.isExtensible(error)) return error;
+/** A native error of the same class, because loggers ask for both. The original must not change: listeners get it too. */
+const copyOf = (error: Error): Error => {
+  const copy = new Error();
+  const define = (key: PropertyKey, value: unknown, enumerable = false): boolean =>
+    Reflect.defineProperty(copy, key, { value, enumerable, writable: true, configurable: true });
+  Reflect.setPrototypeOf(copy, Reflect.getPrototypeOf(error));
+  for (const owner of [error, ...classesOf(error)].toReversed())
+    for (const key of owner === Error.prototype ? [] : Reflect.ownKeys(owner)) {
+      const { enumerable, ...found } = Reflect.getOwnPropertyDescriptor(owner, key) ?? {};
+      const method: unknown = 'value' in found && key !== 'constructor' ? found.value : undefined;
+      // The getters and methods of a class may read private fields, which only the original has.
+      if ('get' in found && key !== 'stack')
+        Reflect.defineProperty(copy, key, {
+          get: () => memberOf(error, key),
+          enumerable: enumerable === true,
+          configurable: true,
+        });
+      else if (owner === error) define(key, memberOf(error, key), enumerable);
+      else if (typeof method === 'function') define(key, method.bind(error));
+    }
+  define('message', withoutUrlPasswords(error.message), true);
   const causes = 'causes' in error ? [] : causesOf(error);
-  const listed = new Map<string | symbol, unknown>(causes.length === 0 ? [] : [['causes', causes]]);
-  if (Reflect.getOwnPropertyDescriptor(error, 'message')?.configurable !== false)
-    listed.set('message', withoutUrlPasswords(error.message));
-  // A copy would lose the private fields of the error. Node's console looks through a proxy, and prints the original.
-  return new Proxy(error, {
-    ownKeys: () => [...new Set([...listed.keys(), ...Reflect.ownKeys(error)])],
-    getOwnPropertyDescriptor: (_, key) =>
-      listed.has(key)
-        ? { value: listed.get(key), enumerable: true, writable: true, configurable: true }
-        : Reflect.getOwnPropertyDescriptor(error, key),
-    get: (_, key): unknown => {
-      const value: unknown = listed.get(key) ?? Reflect.get(error, key);
-      const isMethod = typeof value === 'function' && key !== 'constructor' && !Object.hasOwn(error, key);
-      return isMethod ? value.bind(error) : value;
-    },
-  });
+  if (causes.length > 0) define('causes', causes, true);
+  define(Symbol.for('nodejs.util.inspect.custom'), () => error);
+  return copy;
 };
 
 /**
- * For a logger that writes its fields as JSON, as winston does, and so prints an error as `{}`. Returns the same error
+ * For a logger that writes its fields as JSON, as winston does, and so prints an error as `{}`. Returns a copy of the error
  * with two more fields in its JSON: its `message`, and the messages of its `causes`. Neither has the password of a URL.
- * Any other value is returned as it is.
+ * Node's console prints the original. An error with `toJSON`, and any other value, is returned as it is.
  */
 export const printableError = (value: unknown): unknown =>
-  attempt(() => (isError(value) ? viewOf(value) : undefined)) ?? value;
+  attempt(() => (isError(value) && !('toJSON' in value) ? copyOf(value) : undefined)) ?? value;

@@ -45,7 +45,28 @@ describe('An instance of a class that is no error', () => {
     ],
     ['a getter', new Response(null, { status: 503 }), '{"status":503}'],
     ['a list with other items', [row, 7, { id: 1 }], '[7,{"id":1}]'],
-    ['plain data around it', { user: row, step: 'import', all: [row] }, '{"step":"import"}'],
+    [
+      'plain data around it',
+      { user: row, step: 'import', all: [row] },
+      '{"user":{},"step":"import","all":[]}',
+    ],
+    ['a failed result', finding({ error: 'Card declined' }), '{"error":"Card declined"}'],
+    [
+      'a tagged failure',
+      finding({ _tag: 'Fail', reasons: [finding({ error: { code: 7, user: row } })] }),
+      '{"_tag":"Fail","reasons":[{"error":{"code":7}}]}',
+    ],
+    ['texts as findings', finding({ errors: ['email is required'] }), '{"errors":["email is required"]}'],
+    [
+      'a field with its own message',
+      finding({ property: 'email', constraints: { isEmail: 'is invalid' } }),
+      '{"property":"email","constraints":{"isEmail":"is invalid"}}',
+    ],
+    [
+      "PostgreSQL's detail",
+      [Object.assign(new Error(), { code: '23502', detail: 'Failing row contains (x).' })],
+      '[{"code":"23502"}]',
+    ],
     [
       'an error in a list',
       [Object.assign(new Error(), { code: 'DUP', sql: "VALUES ('x')", parameters: ['x'], value: 3 })],
@@ -68,7 +89,7 @@ describe('An instance of a class that is no error', () => {
     [[finding({ message: 'taken' }), row], '[{"message":"taken"}]'],
     [
       new Instance({ status: 404, detail: 'No such user', user: row }),
-      '{"status":404,"detail":"No such user"}',
+      '{"status":404,"detail":"No such user","user":{}}',
     ],
   ])('keeps its reason when it is thrown by itself', (thrown, message) => {
     expect(failureOf(thrown).error).toEqual({ type: 'NOT_AN_ERROR', message });
@@ -85,6 +106,7 @@ it.each<[string, unknown]>([
   ['plain data', { sql: 'SELECT 1', value: { a: [1, null] }, password: 'kept' }],
   ['data without a prototype', Object.assign(Object.create(null), { a: 1 })],
   ['an empty list', []],
+  ['bytes, a map and headers', { body: Buffer.from('a'), seen: new Map(), headers: new Headers() }],
   [
     'a date and a URL',
     { at: new Date(0), never: new Date(Number.NaN), url: new URL('https://shop.example/a') },

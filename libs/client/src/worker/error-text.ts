@@ -38,10 +38,17 @@ export const isPlain = (value: object): boolean => classesOf(value).length === 0
 
 /**
  * Whether a value is an instance of a class that is no error, such as a model of an ORM or a validator's finding about
- * it. A date, a URL or an id is none, because its JSON is a single value.
+ * it. A date, a URL or an id is none, because its JSON is a single value. Bytes are none either.
  */
 const isInstance = (value: unknown): value is object => {
-  if (!isRecord(value) || Array.isArray(value) || isError(value) || isPlain(value)) return false;
+  if (
+    !isRecord(value) ||
+    Array.isArray(value) ||
+    isError(value) ||
+    isPlain(value) ||
+    ArrayBuffer.isView(value)
+  )
+    return false;
   const toJSON = memberOf(value, 'toJSON');
   if (typeof toJSON !== 'function') return true;
   return isRecord(attempt((): unknown => Reflect.apply(toJSON, value, [])) ?? {});
@@ -50,32 +57,48 @@ const isInstance = (value: unknown): value is object => {
 /** The items of a list; none for any other value. */
 export const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
-const reasonFields = ['message', 'msg', 'reason', 'code', 'status'];
-/** The lists in which a validator's result keeps its findings. class-validator has `children` for a nested object. */
-const findingFields = ['children', 'errors', 'issues'];
+const reasonFields = ['message', 'msg', 'errmsg', 'reason', 'detail', '_tag', 'code', 'status', 'statusCode'];
+/** Where a result keeps its failure, as in neverthrow or Effect, and where a validator keeps its findings. */
+const findingFields = ['error', 'cause', 'failure', 'left', 'reasons', 'errors', 'issues', 'children'];
+
+const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
+
+/** The reasons in a finding or in a list of findings; undefined if there is none. */
+const reasonsIn = (found: unknown, depth: number): unknown => {
+  if (isText(found)) return found;
+  if (!isRecord(found) || depth > maxCauseDepth) return undefined;
+  if (!Array.isArray(found)) return reasonsOf(found, depth);
+  const all = [...itemsOf(found)]
+    .map((one) => reasonsIn(one, depth + Number(Array.isArray(one))))
+    .filter(Boolean);
+  return all.length === 0 ? undefined : all;
+};
 
 /** What an instance says about a failure, without the row that it may hold; undefined if it says nothing. */
-const reasonsOf = (instance: unknown, depth = 0): object | undefined => {
+const reasonsOf = (instance: object, depth = 0): object | undefined => {
   const constraints = memberOf(instance, 'constraints');
-  const texts = Object.entries(isRecord(constraints) ? constraints : {}).filter(
-    ([, text]) => typeof text === 'string',
-  );
-  const findingsIn = (name: string): object[] =>
-    itemsOf(depth < maxCauseDepth && memberOf(instance, name)).flatMap(
-      (one) => reasonsOf(one, depth + 1) ?? [],
-    );
+  const texts = Object.entries(isRecord(constraints) ? constraints : {}).filter(([, text]) => isText(text));
+  // A class-validator finding names its field only in `property`.
+  const names = texts.length === 0 ? reasonFields : ['property', ...reasonFields];
   const reasons = [
-    ...reasonFields
+    ...names
       .map((name) => [name, memberOf(instance, name)] as const)
-      .filter(([, value]) => typeof value === 'number' || (typeof value === 'string' && value !== '')),
+      .filter(
+        ([name, value]) =>
+          (typeof value === 'number' || isText(value)) && !isRowOfError(instance, name, value),
+      ),
     ...(texts.length === 0 ? [] : [['constraints', Object.fromEntries(texts)] as const]),
-    ...findingFields.map((name) => [name, findingsIn(name)] as const).filter(([, found]) => found.length > 0),
+    // Mongoose describes its servers in an object whose getter `error` only repeats the message.
+    ...findingFields
+      .filter((name) => name !== 'error' || Object.hasOwn(instance, name))
+      .map((name) => [name, reasonsIn(memberOf(instance, name), depth + 1)] as const)
+      .filter(([, found]) => found !== undefined),
   ];
   return reasons.length === 0 ? undefined : Object.fromEntries<unknown>(reasons);
 };
 
 /** Replaces an instance, or the instances of a list, by their reasons; undefined if nothing is left. */
-const withoutRows = (value: unknown): unknown => {
+export const withoutRows = (value: unknown): unknown => {
   if (isInstance(value)) return reasonsOf(value);
   if (!Array.isArray(value) || !value.some(isInstance)) return value;
   const kept = [...itemsOf(value)].flatMap((item) => (isInstance(item) ? (reasonsOf(item) ?? []) : [item]));
@@ -85,9 +108,11 @@ const withoutRows = (value: unknown): unknown => {
 /** The fields in which the errors of TypeORM, Sequelize, Drizzle, Joi, Yup and Superstruct keep the refused row. */
 const rowFields = new Set(['parameters', 'params', '_original', 'value', 'branch']);
 
-/** The `sql` of a driver's error has the values filled in. */
+/** The `sql` of a driver's error has the values filled in, and PostgreSQL quotes the row in `detail`. */
 const isRowOfError = (holder: object, key: string, value: unknown): boolean =>
-  isError(holder) && (key === 'sql' || (rowFields.has(key) && isRecord(value)));
+  key === 'detail'
+    ? typeof value === 'string' && value.startsWith('Failing row contains')
+    : isError(holder) && (key === 'sql' || (rowFields.has(key) && isRecord(value)));
 
 const callFields = new Set(['config', 'request', 'response', 'options']);
 /** Node and superagent keep headers under other names too. */
@@ -112,7 +137,7 @@ const jsonWithoutSecrets = (data: unknown): string | undefined => {
     // `json` is what `toJSON` has returned, so only the holder shows whether it was an error or an instance.
     const original = isRecord(json) ? memberOf(this, key) : json;
     const reduced = original === data ? original : withoutRows(original);
-    const value = Object.is(reduced, original) ? json : reduced;
+    const value = Object.is(reduced, original) ? json : (reduced ?? (Array.isArray(original) ? [] : {}));
     if (isRowOfError(this, key, value)) return undefined;
     const isInside = isInCall.get(this) === true || isCall(this);
     // Many APIs explain a refusal in `header`. Superagent keeps its own beside `req`.
@@ -133,7 +158,9 @@ export const textOf = (thrown: unknown): string => {
     const reduced = withoutRows(thrown);
     const isExplained =
       Array.isArray(thrown) ||
-      ['message', 'reason', 'constraints', ...findingFields].some((name) => memberOf(reduced, name));
+      ['message', 'reason', 'constraints', 'children', 'errors', 'issues'].some((name) =>
+        memberOf(reduced, name),
+      );
     return jsonWithoutSecrets(isExplained ? (reduced ?? []) : thrown) ?? String(thrown);
   } catch {
     return 'Something was thrown that has no text.';
