@@ -24,6 +24,13 @@ interface ClosedBreaker {
   readonly slices: readonly WindowSlice[];
 }
 
+interface ProbeRound {
+  /** The limit keys that have had their probe in this round; none once the round is over. */
+  readonly keys: readonly string[];
+  /** The priority of the round's first probe. The next round begins with a less urgent task. */
+  readonly priority: number;
+}
+
 /** An open breaker hands out only probes: single tasks that test whether the outage is over. */
 export interface OpenBreaker {
   readonly state: 'open';
@@ -34,6 +41,8 @@ export interface OpenBreaker {
   readonly probedIds?: readonly string[];
   /** The priority of the last probe. */
   readonly probedPriority?: number;
+  /** Limit keys take turns as probes, in rounds. Absent until a probe has had a key. */
+  readonly round?: ProbeRound | undefined;
   readonly reason: string | null;
 }
 
@@ -61,16 +70,35 @@ export const nextProbeAtMs = ({ probeEveryMs }: BreakerPolicy, { probedAtMs }: O
 
 const rememberedProbes = 100;
 
+interface Probe {
+  readonly id: string;
+  readonly priority: number;
+  readonly limitKey?: string | null | undefined;
+}
+
+/**
+ * A key that comes up again begins the next round. A task without a key ends the round, because a search cannot pass
+ * over such tasks. So does the last key that can be remembered.
+ */
+const roundAfter = ({ round }: OpenBreaker, { priority, limitKey = null }: Probe): ProbeRound | undefined => {
+  const goesOn = round !== undefined && round.keys.length > 0 && !round.keys.some((key) => key === limitKey);
+  if (!goesOn) return limitKey === null ? undefined : { keys: [limitKey], priority };
+  const isOver = limitKey === null || round.keys.length === rememberedProbes;
+  return { ...round, keys: isOver ? [] : [...round.keys, limitKey] };
+};
+
 /** Records that a probe has started (B2). Forecasts omit `task`, because they only need the time of the next probe. */
-export const startProbe = (
-  breaker: OpenBreaker,
-  nowMs: number,
-  task?: { readonly id: string; readonly priority: number },
-): OpenBreaker => {
+export const startProbe = (breaker: OpenBreaker, nowMs: number, task?: Probe): OpenBreaker => {
   if (task === undefined) return { ...breaker, probedAtMs: nowMs };
   const others = (breaker.probedIds ?? []).filter((id) => id !== task.id);
   const probedIds = [...others, task.id].slice(-rememberedProbes);
-  return { ...breaker, probedAtMs: nowMs, probedIds, probedPriority: task.priority };
+  return {
+    ...breaker,
+    probedAtMs: nowMs,
+    probedIds,
+    probedPriority: task.priority,
+    round: roundAfter(breaker, task),
+  };
 };
 
 /** How many ready tasks a claim must read, so that at least one of them was not probed lately. */

@@ -192,7 +192,7 @@ export class Room<KeyOverride extends Override = Override> {
     this.takeTokens(counts, atMs);
     const [task] = tasks;
     if (this.breaker?.breaker.state !== 'open' || task === undefined) return;
-    const probe = { id: task.id, priority: splitRank(task.rank).priority };
+    const probe = { id: task.id, priority: splitRank(task.rank).priority, limitKey: task.limitKey };
     this.breaker = { policy: this.breaker.policy, breaker: startProbe(this.breaker.breaker, atMs, probe) };
     this.hasStartedProbe = true;
   }

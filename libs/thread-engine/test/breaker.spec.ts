@@ -145,6 +145,22 @@ describe('A breaker', () => {
     expect([probeCandidates(fresh), probeCandidates(after)]).toEqual([1, 3]);
   });
 
+  it.each<[(string | null)[], object | undefined]>([
+    [[null, null], undefined],
+    [['a', 'b'], { keys: ['a', 'b'], priority: 0 }],
+    [['a', 'b', 'a'], { keys: ['a'], priority: 2 }],
+    [['a', null], { keys: [], priority: 0 }],
+    [['a', null, 'b'], { keys: ['b'], priority: 2 }],
+    [['a', null, null], undefined],
+    [Array.from({ length: 101 }, (_, key) => `k${key}`), { keys: [], priority: 0 }],
+  ])('B2: remembers the keys of one round: %#', (keys, round) => {
+    const after = keys.reduce<OpenBreaker>(
+      (breaker, limitKey, index) => startProbe(breaker, index, { id: '1', priority: index, limitKey }),
+      { state: 'open', sinceMs: 0, probedAtMs: 0, reason: null },
+    );
+    expect(after.round).toEqual(round);
+  });
+
   it('B6: keeps its times when a command is repeated', () => {
     expect(openBreaker(open, 'repairs', nowMs)).toEqual({ ...open, reason: 'repairs' });
     expect(closeBreaker(closed, nowMs)).toEqual(closed);

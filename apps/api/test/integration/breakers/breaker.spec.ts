@@ -7,7 +7,7 @@ import {
   type Problem,
   type QueueBreaker,
 } from '@spool/contracts';
-import { byHand, countStatements } from '@spool/test-bed/support/database-faults.js';
+import { byHand, countStatements, readRows } from '@spool/test-bed/support/database-faults.js';
 import { eventually, lapseAtOnce, sweepOnce, until } from '@spool/test-bed/support/eventually.js';
 import { withoutJobs } from '@spool/test-bed/support/jobs.js';
 import { hourMs, idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
@@ -133,6 +133,85 @@ describe('A breaker', () => {
     await here.fail([await here.takeOne(queue)], outage);
     await makeProbeDue(queue);
     expect(await here.takeOne(queue)).toMatchObject({ limitKey: 'good' });
+  });
+
+  describe('B2: gives limit keys turns as probes', () => {
+    const backlogOf = (limitKey: string | null, fields = {}) => repeat(150, { limitKey, ...fields });
+    /** Returns the keys of the first probes, which the replicas take in turn, and give back. */
+    const keysOfProbes = async (queue: string, count: number, dequeue = {}) => {
+      await command(queue, 'open');
+      const keys = [];
+      for (let probes = 0; probes < count; probes += 1) {
+        await makeProbeDue(queue);
+        const calls = probes % 2 === 0 ? here : elsewhere;
+        const probe = await calls.takeOne(queue, dequeue);
+        keys.push(probe.limitKey ?? null);
+        await calls.release([probe]);
+      }
+      return keys;
+    };
+    const makeWith = async (tasks: object[], settings = {}) => {
+      const queue = await here.makeQueue({ breaker: { probeEveryMs: hourMs }, ...settings });
+      await here.enqueueBatch(queue, tasks);
+      return queue;
+    };
+    const override = (queue: string, action: string, limitKey: string) =>
+      here.call('POST', `/v1/queues/${queue}/overrides/${action}`, { limitKey });
+
+    it.each([{}, { types: [null] }])('for a dequeue with %j', async (dequeue) => {
+      const queue = await makeWith([...backlogOf('a'), ...backlogOf('b'), { limitKey: 'c' }]);
+      expect(await keysOfProbes(queue, 5, dequeue)).toEqual(['a', 'b', 'c', 'a', 'b']);
+    });
+
+    it('also a key that is alone, and tasks without a key', async () => {
+      expect(await keysOfProbes(await makeWith(backlogOf('a')), 3)).toEqual(['a', 'a', 'a']);
+      const queue = await makeWith([...backlogOf('a'), ...backlogOf(null)]);
+      expect(await keysOfProbes(queue, 4)).toEqual(['a', null, 'a', null]);
+    });
+
+    it('if one key has tasks of every priority', async () => {
+      const everywhere = backlogOf('a').map((task, index) => ({ priority: index % 10, ...task }));
+      expect(await keysOfProbes(await makeWith([...everywhere, { limitKey: 'c' }]), 2)).toEqual(['a', 'c']);
+    });
+
+    it('and still reaches every priority of a key', async () => {
+      const queue = await makeWith([
+        ...backlogOf('a', { priority: 0 }),
+        { limitKey: 'a', priority: 5 },
+        ...backlogOf('b', { priority: 9 }),
+      ]);
+      await keysOfProbes(queue, 2);
+      await makeProbeDue(queue);
+      expect(await here.takeOne(queue)).toMatchObject({ limitKey: 'a', priority: 5 });
+    });
+
+    it('if their tasks are parked, and past a key that stays paused', async () => {
+      const queue = await makeWith([
+        ...backlogOf('a'),
+        ...backlogOf('b'),
+        ...backlogOf('paused'),
+        { limitKey: 'c' },
+      ]);
+      for (const key of ['a', 'b', 'paused', 'c']) await override(queue, 'pause', key);
+      await until('the parking', async () => {
+        await take(queue);
+        return (await readRows(spool, "SELECT 1 FROM tasks WHERE lane = 'c'")).length > 0;
+      });
+      for (const key of ['a', 'b', 'c']) await override(queue, 'resume', key);
+      expect(await keysOfProbes(queue, 4)).toEqual(['a', 'b', 'c', 'a']);
+    });
+
+    it('and leaves the turn to the workers of another type', async () => {
+      const queue = await makeWith([...backlogOf('a', { type: 'sync' }), { limitKey: 'c', type: 'mail' }], {
+        breaker: { probeEveryMs: 1 },
+      });
+      await command(queue, 'open');
+      const takeSync = () => here.takeOne(queue, { types: ['sync'], waitMs: 30_000 });
+      const [first, second] = [await takeSync(), await takeSync()];
+      expect(Date.parse(second.leaseExpiresAt) - Date.parse(first.leaseExpiresAt)).toBeGreaterThanOrEqual(
+        250,
+      );
+    });
   });
 
   it('B2: leaves a probe to the workers of another type before it repeats one', async () => {

@@ -60,6 +60,31 @@ describe('A 429 with Spool-Pause', () => {
     expect((await responsesOf(queue)).restingUntil).toBeNull();
   });
 
+  it('lets an open breaker close within five probes while two keys keep pausing, on 3 replicas (B2)', async () => {
+    const { queue, deliveries } = await makePush(
+      ({ task, response }) =>
+        task.limitKey === 'acme'
+          ? response.end()
+          : response.writeHead(429, { ...pausing, 'retry-after': '1' }).end(),
+      { breaker: { probeEveryMs: 1_500, rampMs: 0 } },
+    );
+    for (let count = 1; count < 3; count += 1) {
+      const application = await createApplication(spool.config);
+      cleanUps.push(() => application.close());
+      await application.listen();
+    }
+    await spool.call('POST', `/v1/queues/${queue}/pause`, {});
+    await here.enqueueBatch(queue, [...threadsOf('globex', 150), ...threadsOf('initech', 150)]);
+    const [{ id }] = await here.enqueueBatch(queue, threadsOf('acme', 3));
+    await spool.call('POST', `/v1/queues/${queue}/breaker/open`, {});
+    await spool.call('POST', `/v1/queues/${queue}/resume`, {});
+
+    await untilState(id, 'COMPLETED');
+
+    expect(deliveries.slice(0, 3).map(({ task }) => task.limitKey)).toEqual(['globex', 'initech', 'acme']);
+    expect((await here.queue(queue)).breakerStatus).toMatchObject({ state: 'closed' });
+  });
+
   it.each([0, 100])('keeps the order and the attempts of a thread, with lookahead %d', async (lookahead) => {
     const { queue, deliveries } = await makePush(
       ({ response }) =>
