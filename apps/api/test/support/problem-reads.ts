@@ -5,7 +5,7 @@ import { Database } from '../../src/database/database.js';
 import { alertsOf } from '../../src/features/alerts/alerts.js';
 import { ProblemFactsCache, ProblemsService } from '../../src/features/monitoring/problems.service.js';
 import type { ProblemFacts } from '../../src/store/monitoring/problem-facts.js';
-import { RoomWatch } from '../../src/store/monitoring/room-watch.js';
+import { RoomWatch } from '../../src/store/monitoring/overrides/room-watch.js';
 
 /** Reads problems past the cache of a replica, and as if `laterMs` had passed in which nothing happened. */
 export const problemReadsOf = (spool: TestSpool, rooms = new RoomWatch()) => {

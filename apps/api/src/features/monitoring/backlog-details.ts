@@ -1,19 +1,15 @@
 import type { Sql } from '../../database/pipelined-session.js';
-import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
+import type { ProblemFacts } from '../../store/monitoring/problem-facts.js';
 import { readP95 } from '../../store/monitoring/queue-flows.js';
-import { mostTasks, readReadyKeys, type ReadyKeys } from '../../store/monitoring/ready-keys.js';
+import { readReadyKeys } from '../../store/monitoring/overrides/ready-keys.js';
 import { findFallingBehind, findLockedLimits, findLongWaits } from './backlog-problems.js';
-
-/** The keys that the search behind overridden tasks has found, unless a read of the queue's front would say more. */
-const keysBehindOverridden = ({ overridden }: QueueFacts): ReadyKeys | undefined =>
-  overridden !== undefined && overridden.ignored >= mostTasks ? overridden.readyKeys : undefined;
 
 /** Adds the facts that only describe a backlog. They decide no problem, so a healthy queue is spared their reads. */
 export const withBacklogDetails = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts> => {
   const problems = [findFallingBehind, findLongWaits, findLockedLimits].flatMap((find) => find(facts));
   const names = new Set(problems.map(({ queue }) => queue));
   const late = facts.queues.filter(({ name }) => names.has(name));
-  const known = new Map(late.map((queue) => [queue.id, keysBehindOverridden(queue)]));
+  const known = new Map(late.map((queue) => [queue.id, queue.overridden?.readyKeys]));
   const ids = late.map(({ id }) => id);
   const [keys, waits] = await Promise.all([
     readReadyKeys(

@@ -5,7 +5,7 @@
 import type { HealthProblem } from '@spool/contracts';
 import { longPauseMs, longWaitMs } from '@spool/thread-engine';
 import { isoTime } from '../../shared/time.js';
-import type { KeyRestriction } from '../../store/monitoring/overridden-tasks.js';
+import type { KeyRestriction } from '../../store/monitoring/overrides/overridden-tasks.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { type Check, ofQueue } from './check-parts.js';
 import { counted, inWords } from './problem-words.js';

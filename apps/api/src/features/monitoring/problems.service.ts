@@ -21,7 +21,7 @@ import {
   readProblemFacts,
 } from '../../store/monitoring/problem-facts.js';
 import { readP95 } from '../../store/monitoring/queue-flows.js';
-import { RoomWatch } from '../../store/monitoring/room-watch.js';
+import { RoomWatch } from '../../store/monitoring/overrides/room-watch.js';
 import { findQueue, listQueues, type QueueRecord } from '../../store/queues/queues.js';
 import { withBacklogDetails } from './backlog-details.js';
 import { InvalidSchedules } from './invalid-schedules.js';

@@ -19,7 +19,7 @@ import { type Caller, coversQueue } from '../../shared/caller.js';
 import { groupBy, idsOf, indexBy } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
 import { readDeathCauses } from '../../store/dead-tasks/death-errors.js';
-import { readRestrictionsOfTasks } from '../../store/monitoring/overridden-tasks.js';
+import { readRestrictionsOfTasks } from '../../store/monitoring/overrides/overridden-tasks.js';
 import { type LatestRestart, readLatestRestarts } from '../../store/operations/latest-restarts.js';
 import { type BriefTask, readBriefTasks, readFirstTaskIds } from '../../store/operations/operation-tasks.js';
 import { readRootCauses } from '../../store/tasks/root-causes.js';

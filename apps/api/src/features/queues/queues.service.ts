@@ -50,7 +50,7 @@ import {
 import { removeRecentAttempts } from '../../store/monitoring/recent-attempts.js';
 import { type Feature, requireReplicasWith } from '../../store/schema-floor.js';
 import { deleteHoldsOfScope } from '../../store/threads/thread-holds.js';
-import { findTypesWithoutWorker } from '../../store/monitoring/unhandled-types.js';
+import { findTypesWithoutWorker } from '../../store/monitoring/overrides/unhandled-types.js';
 import { checkPushUrl, separateSecrets } from './push-settings.js';
 import { QueueCountsService } from './queue-counts.service.js';
 import {

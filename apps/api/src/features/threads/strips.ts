@@ -13,7 +13,10 @@ import type { ListedCause } from '../../shared/attempt-summary.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { indexBy } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
-import { type KeyRestriction, readRestrictionsOfTasks } from '../../store/monitoring/overridden-tasks.js';
+import {
+  type KeyRestriction,
+  readRestrictionsOfTasks,
+} from '../../store/monitoring/overrides/overridden-tasks.js';
 import { readRootCauses } from '../../store/tasks/root-causes.js';
 import { listQueues, type QueueRecord } from '../../store/queues/queues.js';
 import {

@@ -1,13 +1,14 @@
 import type { QueueLimits } from '@spool/contracts';
 import type { OpenBreaker } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
+import { batchesWithin } from '../../shared/collections.js';
 import { readBreakers } from '../claim/breakers.js';
 import { type CounterTotals, readCounters } from '../queues/counters.js';
 import { fromParked, readLanesWithFuture } from '../claim/lanes.js';
 import { readOldestReady } from './oldest-ready.js';
-import { type OverriddenTasks, readOverriddenTasks } from './overridden-tasks.js';
+import { type OverriddenTasks, readOverriddenTasks } from './overrides/overridden-tasks.js';
 import { type QueueRecord, readQueues } from '../queues/queues.js';
-import { RoomWatch } from './room-watch.js';
+import { RoomWatch } from './overrides/room-watch.js';
 import { fromFirstReady } from '../claim/ready-index.js';
 import { countLateSchedules } from '../schedules/schedules.js';
 import { readClock } from '../sql/clock.js';
@@ -224,6 +225,9 @@ type Counted = Omit<QueueNumbers, 'oldestReadyAgeMs' | 'unhandledTasks' | 'unhan
 
 const hasWorkers = ({ workers, tasks }: Counted): boolean => workers + tasks.in_progress > 0;
 
+/** The split of one queue can hold thousands of rows, so a replica reads only this many at a time. */
+const splitsAtOnce = 5;
+
 const withOverrides = async (
   sql: Sql,
   numbers: Counted,
@@ -325,9 +329,11 @@ export const readInstallationNumbers = async (
       workers: walk.workers,
     };
   });
-  const split = await Promise.all(
-    numbers.map((queue) => withOverrides(sql, queue, limited.get(queue.id), { watch, needsWaits })),
-  );
+  const split: Counted[] = [];
+  const readSplit = (queue: Counted) =>
+    withOverrides(sql, queue, limited.get(queue.id), { watch, needsWaits });
+  for (const some of batchesWithin(numbers, splitsAtOnce, () => 1))
+    split.push(...(await Promise.all(some.map(readSplit))));
   watch.keepOnly(new Set(split.flatMap(({ id, overridden }) => (overridden === undefined ? [] : id))));
   return {
     lateSchedules,

@@ -16,16 +16,20 @@ import { type ErrorGroupRecord, readActiveErrorGroups, readGroupHours } from '..
 import { type FailingWork, readFailingWork } from './failing-tasks.js';
 import { lateSeconds, type QueueNumbers, readInstallationNumbers } from './installation-numbers.js';
 import { type LeaseBounds, type LeaseFacts, mostLeases, readLongLeases } from './long-leases.js';
-import { type KeyRestriction, readRestrictions, readRestrictionsOfTasks } from './overridden-tasks.js';
+import {
+  type KeyRestriction,
+  readRestrictions,
+  readRestrictionsOfTasks,
+} from './overrides/overridden-tasks.js';
 import type { WaitingWalk } from './overdue-members.js';
 import { type PushRefusal, readRefusals } from '../push/push-targets.js';
 import { type Expiries, type Filling, readExpiries, readFillings } from './queue-losses.js';
 import { noFlow, type QueueFlow, readFlows } from './queue-flows.js';
-import type { ReadyKeys } from './ready-keys.js';
+import type { ReadyKeys } from './overrides/ready-keys.js';
 import { type LostCommits, readLostCommits } from '../failover/primary-server.js';
 import { listQueues, pausedSinceMs, type QueueRecord } from '../queues/queues.js';
 import { readRecentAttempts } from './recent-attempts.js';
-import type { RoomWatch } from './room-watch.js';
+import type { RoomWatch } from './overrides/room-watch.js';
 import { type LateSchedule, readLateSchedules } from '../schedules/schedules.js';
 import { readSlowQueues, type SlowQueue } from '../bookmarks/slow-queues.js';
 import { readClock } from '../sql/clock.js';

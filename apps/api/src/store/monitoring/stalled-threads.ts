@@ -7,7 +7,7 @@ import type { BlockingRetry } from './blocking-retries.js';
 import type { QueueNumbers } from './installation-numbers.js';
 import type { LeaseFacts } from './long-leases.js';
 import { memberColumns, type MemberRow, type WaitingWalk } from './overdue-members.js';
-import { type KeyRestriction, readRestrictionsOfTasks } from './overridden-tasks.js';
+import { type KeyRestriction, readRestrictionsOfTasks } from './overrides/overridden-tasks.js';
 import { type SampledMember, sampleWaiting } from './waiting-sample.js';
 import type { QueueRecord } from '../queues/queues.js';
 import { fromFirstReady, inMainLane } from '../claim/ready-index.js';

@@ -8,7 +8,7 @@ import { neverMs, setUpTimers } from '@spool/test-bed/support/timers.js';
 import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
 import { Database } from '../../../src/database/database.js';
 import { readInstallationNumbers } from '../../../src/store/monitoring/installation-numbers.js';
-import { RoomWatch, steadyMs } from '../../../src/store/monitoring/room-watch.js';
+import { RoomWatch, steadyMs } from '../../../src/store/monitoring/overrides/room-watch.js';
 import { problemReadsOf } from '../../support/problem-reads.js';
 
 const { spool, here } = setUpReplica();

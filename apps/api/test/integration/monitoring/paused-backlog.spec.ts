@@ -66,7 +66,7 @@ const setUpQueue = async ({ hasWorker = true } = {}) => {
 };
 
 /** Reads what a scrape reads, which includes the problems, and checks how many rows that takes. */
-const scrape = () =>
+const scrape = (mostRows = 20_000) =>
   database().read(async (sql) => {
     const before = await countReads(sql);
     await readInstallationNumbers(sql);
@@ -76,7 +76,7 @@ const scrape = () =>
       new WaitingWalk(),
     );
     const facts = await withBacklogDetails(sql, { ...stored, invalidSchedules: [], oldestTransaction: null });
-    expect((await countReads(sql)) - before).toBeLessThan(20_000);
+    expect((await countReads(sql)) - before).toBeLessThan(mostRows);
     return Object.fromEntries(findProblems(facts).map((problem) => [problem.kind, problem]));
   });
 
@@ -224,5 +224,67 @@ describe('Monitoring reads few rows of a backlog, and finds the tasks behind it,
       }),
     );
     expect(Object.keys(await scrape())).toEqual(['paused-queue']);
+  });
+});
+
+describe('The oldest ready age behind a paused key', () => {
+  it.each([
+    { starving: 9, urgent: '1 + n % 2', paused: 3_000 },
+    { starving: 9, urgent: 'n % 9', paused: backlog },
+    { starving: 0, urgent: '1 + n % 9', paused: backlog },
+    { starving: 5, urgent: '5 + n % 2 * 4', paused: 30_000 },
+  ])(
+    'is that of tasks at priority $starving, beside fresh tasks at $urgent',
+    async ({ starving, urgent, paused }) => {
+      const { add, change } = await setUpQueue();
+      await add(paused, "'a'", { minutes: 90, priority: String(starving) });
+      await add(200, "'b'", { minutes: 60, priority: String(starving) });
+      await add(3_000, "'c'", { minutes: 0, priority: urgent });
+      await change('pause', 'a');
+      const [read] = (await database().read((sql) => readInstallationNumbers(sql))).queues.slice(-1);
+      expect(Math.floor(read.oldestReadyAgeMs / 60_000)).toBe(60);
+      expect(Math.abs(read.overridden.count - paused)).toBeLessThan(500);
+      // Behind a short backlog, a late queue's front is also read for its limit keys.
+      expect(Object.keys(await scrape(paused < 5_000 ? 35_000 : undefined))).toContainEqual(
+        expect.stringMatching(/long-wait|falling-behind/),
+      );
+    },
+  );
+});
+
+describe('A scrape of many queues with a paused key', () => {
+  /** Returns how many rows the replica fetches in all, and the most that it has asked for at one time. */
+  const countFetched = async (queues: number, tasks: number) => {
+    for (let made = 0; made < queues; made += 1) {
+      const { add, change } = await setUpQueue();
+      await add(tasks, "IF(n % 2 = 0, 'a', 'b')");
+      await change('pause', 'a');
+    }
+    return database().read(async (sql) => {
+      const counts = { rows: 0, queuesAtOnce: 0 };
+      const asked: unknown[] = [];
+      const rows = async (text: string, values?: unknown[]) => {
+        const queueId = text.includes('scan: ready tasks') ? values[0] : undefined;
+        if (queueId !== undefined) asked.push(queueId);
+        counts.queuesAtOnce = Math.max(counts.queuesAtOnce, new Set(asked).size);
+        const found = await sql.rows(text, values);
+        if (queueId !== undefined) asked.splice(asked.indexOf(queueId), 1);
+        counts.rows += found.length;
+        return found;
+      };
+      await readInstallationNumbers(Object.create(sql, { rows: { value: rows } }));
+      return counts;
+    });
+  };
+
+  it('fetches no single tasks of short queues', async () => {
+    expect((await countFetched(8, 2_500)).rows).toBeLessThan(500);
+  });
+
+  it('reads the samples of only a few long queues at a time', async () => {
+    const { rows, queuesAtOnce } = await countFetched(8, 6_000);
+    expect(rows).toBeLessThan(8 * 7_000);
+    expect(queuesAtOnce).toBeLessThanOrEqual(5);
+    expect(queuesAtOnce).toBeGreaterThan(0);
   });
 });

@@ -1,6 +1,6 @@
 /** Lists the limit keys that an override restricts: it pauses them, or gives them limits no higher than `perKey`. */
-import type { Sql } from '../../database/pipelined-session.js';
-import type { QueueRecord } from '../queues/queues.js';
+import type { Sql } from '../../../database/pipelined-session.js';
+import type { QueueRecord } from '../../queues/queues.js';
 
 /** The condition for an override `o` that keeps tasks waiting. Its parameters are {@link Restricted.values}. */
 export const restricts = `(o.paused_until > NOW(3) OR o.limited_until > NOW(3)

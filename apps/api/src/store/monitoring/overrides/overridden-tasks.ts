@@ -4,26 +4,35 @@
  * the key's room, which is its free slots and tokens. Queues without overrides are not queried.
  */
 import { allowanceOf, compareTaskIds, exceedsPerKey, overrideAt } from '@spool/thread-engine';
-import type { Sql } from '../../database/pipelined-session.js';
-import { batchesWithin, groupBy, indexBy } from '../../shared/collections.js';
-import { everyPriority, isDue, positionColumns, priorities } from '../claim/ready-index.js';
-import { readRequestedTypes } from '../leases/workers.js';
-import { listOverrides, type OverrideNow, readOverrides, type StoredTerms } from '../queues/overrides.js';
-import type { QueueRecord } from '../queues/queues.js';
-import { textOrNull } from '../sql/column-values.js';
-import { idValues } from '../sql/key-lists.js';
-import { selectEach } from '../sql/statements.js';
+import type { Sql } from '../../../database/pipelined-session.js';
+import { batchesWithin, groupBy, indexBy } from '../../../shared/collections.js';
+import {
+  everyPriority,
+  inMainLane as isInMainLane,
+  isDue,
+  positionColumns,
+  priorities,
+} from '../../claim/ready-index.js';
+import { readRequestedTypes } from '../../leases/workers.js';
+import { listOverrides, type OverrideNow, readOverrides, type StoredTerms } from '../../queues/overrides.js';
+import type { QueueRecord } from '../../queues/queues.js';
+import { textOrNull } from '../../sql/column-values.js';
+import { idValues } from '../../sql/key-lists.js';
+import { selectEach } from '../../sql/statements.js';
 import { type KeyUsage, readKeyUsages } from './key-rooms.js';
-import type { ReadyKeys } from './ready-keys.js';
+import { mostTasks, type ReadyKeys } from './ready-keys.js';
 import {
   countOf,
   estimateRestricted,
+  groupOf,
+  type GroupRow,
   hasBacklog,
-  leastSkipped,
   type MainLane,
+  pageRows,
   readMainLane,
   readOfOtherTypes,
   type ReadyGroup,
+  wholeQueueTasks,
 } from './ready-sample.js';
 import { readRestrictedKeys, type Restricted, restricts } from './restricted-keys.js';
 import type { KeyReading, RoomWatch, UnusedRoom } from './room-watch.js';
@@ -54,8 +63,8 @@ export interface OverriddenTasks {
   /** How many of the sampled tasks that are not ignored have a type that no worker asks for. */
   readonly unhandled: number;
   readonly unhandledTypes: readonly (string | null)[];
-  /** The limit keys of the tasks that were read, without the paused keys. */
-  readonly readyKeys: ReadyKeys;
+  /** The limit keys of the tasks that were read, without the paused keys, unless a read of the queue's front would say more. */
+  readonly readyKeys: ReadyKeys | undefined;
 }
 
 /**
@@ -74,6 +83,9 @@ const most = {
 
 const waitStart = 'CAST(MIN(GREATEST(r.ready_at, r.enqueued_at)) AS DATETIME(3))';
 const groupColumns = `r.lane, r.type, COUNT(*) AS tasks, ${waitStart} AS since, MIN(r.id) AS first_id`;
+const selectWholeMainLane = `
+  (SELECT /* scan: only for a queue with few ready tasks */ r.limit_key AS lane, r.type, COUNT(*) AS tasks, ${waitStart} AS since, MIN(r.id) AS first_id
+    FROM tasks r FORCE INDEX (tasks_ready) WHERE queue_id = ? AND ${isInMainLane} AND ${isDue} GROUP BY r.limit_key, r.type)`;
 const selectOtherParked = `
   (SELECT /* scan: the lanes of overridden keys are passed */ ${groupColumns} FROM (
     SELECT STRAIGHT_JOIN t.id, t.lane, t.type, t.ready_at, t.enqueued_at FROM lanes n FORCE INDEX (lanes_by_position)
@@ -84,7 +96,7 @@ const selectOtherParked = `
 const countRestrictedParked = `
   SELECT /* scan: index entries, up to a limit */ COUNT(*) AS tasks FROM (SELECT 1 FROM overrides o FORCE INDEX (PRIMARY)
     STRAIGHT_JOIN tasks t FORCE INDEX (tasks_ready) ON t.queue_id = o.queue_id AND t.lane = o.limit_key
-    WHERE o.queue_id = ? AND ${restricts} AND t.ready_at <= NOW(3) LIMIT ${leastSkipped}) r`;
+    WHERE o.queue_id = ? AND ${restricts} AND t.ready_at <= NOW(3) LIMIT ${pageRows}) r`;
 const fromLane = `FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND lane = ? AND ${everyPriority} AND ${isDue}
   ORDER BY ${positionColumns} LIMIT ?`;
 const selectLaneFront = `
@@ -95,27 +107,26 @@ const countLane = `
 const selectKeysOfTasks = `
   SELECT /* any order */ id, queue_id, limit_key FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (?) AND limit_key IS NOT NULL`;
 
-interface GroupRow {
-  readonly lane: Buffer;
-  readonly type: Buffer | null;
-  readonly tasks: number | string;
-  readonly since: Date | null;
-  readonly first_id: string;
-}
-
 const earliestMsOf = (groups: readonly ReadyGroup[]): number =>
   groups.reduce((earliest, { sinceMs }) => Math.min(earliest, sinceMs), Infinity);
 const keyOf = ({ limitKey }: ReadyGroup): string => limitKey ?? '';
 const roomOf = (usage: KeyUsage): number => allowanceOf(usage.limit, usage, usage.nowMs);
 
 const readGroups = async (sql: Sql, select: string, values: readonly unknown[][]): Promise<ReadyGroup[]> =>
-  (await selectEach<GroupRow>(sql, select, values)).map((row) => ({
-    limitKey: textOrNull(row.lane),
-    type: textOrNull(row.type),
-    tasks: Number(row.tasks),
-    sinceMs: row.since?.getTime() ?? Infinity,
-    firstId: row.first_id,
-  }));
+  (await selectEach<GroupRow>(sql, select, values)).map((row) => groupOf(row));
+
+/** The database groups the tasks of a small queue, so that a replica fetches a few rows in place of thousands. */
+const readWholeMainLane = async (sql: Sql, queueId: number, { keys }: Restricted): Promise<MainLane> => {
+  const groups = groupBy(await readGroups(sql, selectWholeMainLane, [[queueId]]), (group) =>
+    keys.has(keyOf(group)),
+  );
+  return {
+    restricted: groups.get(true) ?? [],
+    others: groups.get(false) ?? [],
+    hasAllOthers: true,
+    endsInBacklog: false,
+  };
+};
 
 /** Counts the tasks of restricted keys in a queue whose other tasks are too many to read. */
 const countRestricted = async (
@@ -130,7 +141,7 @@ const countRestricted = async (
     ...restricted.values,
   ]);
   const seen = countOf(inMainLane) + Number(parked?.tasks ?? 0);
-  if (seen < leastSkipped && !endsInBacklog) return { count: seen, isEstimate: false };
+  if (seen < pageRows && !endsInBacklog) return { count: seen, isEstimate: false };
   // The unread tasks of a limited key may well have room, unless the key is known to have a backlog.
   const byKey = groupBy(inMainLane, keyOf);
   const withBacklog = [...restricted.keys].filter(
@@ -141,7 +152,7 @@ const countRestricted = async (
   const ofOtherKeys = countOf(inMainLane.filter((group) => !keys.has(keyOf(group))));
   if (keys.size === 0) return { count: ofOtherKeys, isEstimate: false };
   const { count, isEstimate } = await estimateRestricted(sql, queueId, ready, keys);
-  return { count: Math.max(Math.min(seen, leastSkipped), count + ofOtherKeys), isEstimate };
+  return { count: Math.max(Math.min(seen, pageRows), count + ofOtherKeys), isEstimate };
 };
 
 /**
@@ -150,7 +161,7 @@ const countRestricted = async (
  */
 const readSplit = async (sql: Sql, queue: QueueRecord, ready: number) => {
   const restricted = await readRestrictedKeys(sql, queue);
-  const main = await readMainLane(sql, queue.id, restricted);
+  const main = await (ready <= wholeQueueTasks ? readWholeMainLane : readMainLane)(sql, queue.id, restricted);
   const parked = await readGroups(
     sql,
     selectOtherParked,
@@ -338,7 +349,7 @@ export const readOverriddenTasks = async (
     othersSinceMs,
     unhandled,
     unhandledTypes: [...new Set(counted.filter(isUnhandled).map(({ type }) => type))],
-    readyKeys: readyKeysOf(split, limited),
+    readyKeys: withinReady(ignored) >= mostTasks ? readyKeysOf(split, limited) : undefined,
   };
 };
 

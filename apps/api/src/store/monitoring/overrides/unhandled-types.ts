@@ -1,8 +1,8 @@
 import type { UnhandledType } from '@spool/contracts';
-import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy } from '../../shared/collections.js';
-import { readRequestedTypes, readUnhandledTypes } from '../leases/workers.js';
-import type { QueueRecord } from '../queues/queues.js';
+import type { Sql } from '../../../database/pipelined-session.js';
+import { groupBy } from '../../../shared/collections.js';
+import { readRequestedTypes, readUnhandledTypes } from '../../leases/workers.js';
+import type { QueueRecord } from '../../queues/queues.js';
 import { readOfOtherTypes } from './ready-sample.js';
 import { readRestrictedKeys } from './restricted-keys.js';
 

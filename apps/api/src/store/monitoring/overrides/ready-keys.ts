@@ -2,11 +2,11 @@
  * Counts ready tasks by limit key, to find the key that has most of a backlog. `queues/key-backlogs.ts` would include
  * held and future tasks, and scans too much of the index to run every few seconds.
  */
-import type { Sql } from '../../database/pipelined-session.js';
-import { fromParked } from '../claim/lanes.js';
-import { fromFirstReady } from '../claim/ready-index.js';
-import { textOrNull } from '../sql/column-values.js';
-import { selectEach } from '../sql/statements.js';
+import type { Sql } from '../../../database/pipelined-session.js';
+import { fromParked } from '../../claim/lanes.js';
+import { fromFirstReady } from '../../claim/ready-index.js';
+import { textOrNull } from '../../sql/column-values.js';
+import { selectEach } from '../../sql/statements.js';
 
 export interface ReadyKeys {
   /** Map from limit key to its number of ready tasks. Null stands for the tasks without a key. */

@@ -1,11 +1,11 @@
 /** Reads the room of the keys that have their own limits: how many more of their tasks may start. */
 import { freeSlots, freeTokens, type Limit, limitOfKey, overrideAt, type Usage } from '@spool/thread-engine';
-import type { Sql } from '../../database/pipelined-session.js';
-import { indexBy } from '../../shared/collections.js';
-import { readBuckets } from '../claim/limit-usage.js';
-import { readOverrides } from '../queues/overrides.js';
-import type { QueueRecord } from '../queues/queues.js';
-import { sortedBytes } from '../sql/key-lists.js';
+import type { Sql } from '../../../database/pipelined-session.js';
+import { indexBy } from '../../../shared/collections.js';
+import { readBuckets } from '../../claim/limit-usage.js';
+import { readOverrides } from '../../queues/overrides.js';
+import type { QueueRecord } from '../../queues/queues.js';
+import { sortedBytes } from '../../sql/key-lists.js';
 
 /** A limited key's use of its limits at one instant. */
 export interface KeyUsage extends Usage {
