@@ -108,6 +108,10 @@ const stage: ConsoleStage = setUpConsole(async ({ client }) => {
     await client.threads.hold(threadId, { reason: 'An audit' });
   const restarted = await makeDeadTask(client, 'mail', { payload: 1 }, { message: 'Answered 503' });
   const operation = await client.operations.create({ action: 'restart', filter: { queue: 'mail' } });
+  const restart = await eventually(
+    'the restart',
+    async () => (await client.tasks.get(restarted)).restartedAs ?? null,
+  );
   await client.schedules.put('nightly', {
     queue: 'mail',
     task: { payload: 1 },
@@ -116,7 +120,14 @@ const stage: ConsoleStage = setUpConsole(async ({ client }) => {
   await client.schedules.trigger('nightly');
   await noteTraffic(stage, 'orders');
   const group = (await client.deadTasks.groups({ queue: 'orders' })).items[0]?.group ?? '';
-  for (const [name, id] of Object.entries({ deadId, logged, restarted, operation: operation.id, group }))
+  for (const [name, id] of Object.entries({
+    deadId,
+    logged,
+    restarted,
+    restart,
+    operation: operation.id,
+    group,
+  }))
     ids.set(name, id);
   await stage.tab.page.addInitScript(watchPage);
   await stage.load('/workers');
@@ -172,6 +183,7 @@ const pages: Readonly<Record<string, readonly string[]>> = {
     'tasks/{restarted}',
     'tasks/{restarted}/chain',
     'tasks/{restarted}/explain',
+    'tasks/{restart}',
   ],
   '/threads': ['thread-strips'],
   '/threads?show=held': ['thread-holds', 'thread-strips'],

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { deadFilterText, groupFilterText } from './dead-search.js';
-import { headline, sharedText } from './error-headline.js';
+import { headline, sharedText } from './listed-error.js';
 import { jsonText } from './json.js';
 import { limits } from './limits.js';
 import { pageOf, paging, searchedPageOf } from './paging.js';

@@ -505,3 +505,10 @@ describe('The headline of an error', () => {
     expect((user + system) / 1_000).toBeLessThan(2_000);
   });
 });
+
+it('shortens the quoted command of a failed process, so that its status stays in sight', () => {
+  const message = `Command '['convert', '/var/exports/in.pdf', 'out.png']' returned non-zero exit status 137.`;
+  expect(errorHeadline({ type: 'CalledProcessError', message })).toBe(
+    `Command '['convert',…]' returned non-zero exit status 137.`,
+  );
+});

@@ -1,4 +1,3 @@
-import { z } from 'zod';
 import { bodyStart, reasonInBody, textAfterObject } from './headlines/bodies.js';
 import { reasonInText } from './headlines/sentences.js';
 import {
@@ -14,18 +13,6 @@ import { limits } from './limits.js';
 import { type CauseChain, type ParsedTrace, parseTrace } from './traces/parse-trace.js';
 import { withoutPackage } from './traces/root-cause.js';
 import { messageCharacters, type TracedError } from './traces/trace.js';
-
-/** The member that accompanies `rootCause` in a list. */
-export const headline = z
-  .string()
-  .optional()
-  .describe(
-    'The status and the reason of the error in one line. It is a guess, for display only. It may be absent if it equals the message of `rootCause`, or else that of the error.',
-  );
-
-export const sharedText = headline.describe(
-  'Present if the reason of the headline lies outside the text by which errors are grouped, so that other tasks may have other reasons. It is the beginning of that text, such as `403 Forbidden`.',
-);
 
 interface ReportedError {
   readonly type: string | null;

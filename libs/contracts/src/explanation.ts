@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { describedEnum } from './descriptions.js';
-import { headline } from './error-headline.js';
+import { headline } from './listed-error.js';
 import { overrideTerms } from './override.js';
 import { queueName, taskId } from './scalars.js';
 import { taskState, taskPhase, deadTaskGone, holdRootCause } from './task.js';

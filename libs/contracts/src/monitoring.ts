@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { meaningsOf, paragraphs } from './descriptions.js';
-import { headline, sharedText } from './error-headline.js';
+import { headline, sharedText } from './listed-error.js';
 import { limits } from './limits.js';
 import { pageOf } from './paging.js';
 import { listQuery, noMembers, route } from './route.js';

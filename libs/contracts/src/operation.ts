@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { deadTaskFilter } from './dead-task.js';
 import { describedEnum } from './descriptions.js';
-import { headline, sharedText } from './error-headline.js';
+import { headline, sharedText } from './listed-error.js';
 import { limits } from './limits.js';
 import { overrideTerms } from './override.js';
 import { paging } from './paging.js';

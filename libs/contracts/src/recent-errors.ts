@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { paragraphs } from './descriptions.js';
-import { headline, sharedText } from './error-headline.js';
+import { headline, sharedText } from './listed-error.js';
 import { limits } from './limits.js';
 import { noMembers, route } from './route.js';
 import { queueName, taskId } from './scalars.js';

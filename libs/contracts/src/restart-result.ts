@@ -1,6 +1,6 @@
 /** What has become of the tasks of a restart by now. The console and the command line share its words. */
 import { z } from 'zod';
-import { headline } from './error-headline.js';
+import { headline } from './listed-error.js';
 import { limits } from './limits.js';
 import { taskId } from './scalars.js';
 import { timestampOut } from './time.js';

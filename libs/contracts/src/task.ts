@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { auditActor } from './audit.js';
-import { headline } from './error-headline.js';
+import { headline } from './listed-error.js';
 import { limits } from './limits.js';
 import { pendingOperations } from './pending-operation.js';
 import { joinId, queueName, taskId } from './scalars.js';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { headline } from './error-headline.js';
+import { headline } from './listed-error.js';
 import { limits } from './limits.js';
 import { overrideTerms } from './override.js';
 import { pageOf, paging } from './paging.js';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { errorGroupId } from './dead-task.js';
 import { paragraphs } from './descriptions.js';
-import { headline } from './error-headline.js';
+import { headline } from './listed-error.js';
 import { limits } from './limits.js';
 import { pageOf, paging } from './paging.js';
 import { route } from './route.js';

@@ -50,6 +50,14 @@ describe('The text that the tasks of an error group share', () => {
     expect(errors.map(sharedTextOf)).toEqual([first, first]);
   });
 
+  it('leaves out a reason in quotes', () => {
+    const errors = ['Daily quota is exceeded', 'Recipient does not exist'].map((reason) =>
+      errorOf(`Mail API answered 403: "${reason}"`),
+    );
+    expect(new Set(errors.map(fingerprintOf)).size).toBe(1);
+    expect(new Set(errors.map(sharedTextOf))).toEqual(new Set(['Mail API answered 403: …']));
+  });
+
   it('is the root cause, if a wrapper gives the reason', () => {
     const stack =
       'Error: No label\n    at ship (/app/a.js:1:1)\nCaused by: HttpError: 401\n    at call (/app/b.js:2:1)';

@@ -21,8 +21,11 @@ const sharedTextOf = (
   chain: CauseChain,
   headline: string,
 ): string | undefined => {
-  const gist = gistOf(message);
   const [reason = ''] = headline.replace(/^\S+ · |^[A-Z\d_]+$/, '').split(' — ', 1);
+  // A quoted sentence forms no group, as in: Mail API answered 403: "Daily quota is exceeded".
+  const gist = gistOf(message).replace(/(?<=: )(["'])([^"]+ [^"]+)\1\.?$/, (all, _, text) =>
+    text === reason ? '…' : all,
+  );
   // A wrapper may only restate a short cause without a status: "timed out" becomes "Read timed out".
   if (gist !== '' && gist === message && reason.includes(gist) && !/^\d/.test(headline)) return undefined;
   const grouped = [gist, type, ...chain.map((error) => error.type)].join(' ');

@@ -105,6 +105,12 @@ const unwrapped = (part: string): string => {
   return text.slice(0, end);
 };
 
+/** Shortens a quoted subject: "Command '['convert', 'in.pdf', 'out.png']' timed out" to "Command '['convert',…]' timed out". */
+const withReasonInSight = (text: string): string =>
+  text.length > shownCharacters && text.search(reasonWord) >= phoneCharacters
+    ? text.replace(/^([^'"]{0,30}'\[.{10}).{8,}(\]' [^'"]+)$/, '$1…$2')
+    : text;
+
 /** The clause that gives the reason. A whole sentence needs no word of a reason, but the start of one does. */
 const leadOf = (specific: readonly Clause[]): Clause | undefined => {
   const first = specific.find(({ text, isSentence }) => isSentence || reasonWord.test(text));
@@ -139,7 +145,7 @@ const withReasonFirst = (line: string): string => {
   const isInSight =
     lead.at - first.at <= mostLeadingCharacters && from(first).length <= 1.25 * shownCharacters;
   if (from(first).length <= phoneCharacters || isInSight) return from(first);
-  return withContext(from(lead), clauses.slice(0, clauses.indexOf(lead)));
+  return withContext(withReasonInSight(from(lead)), clauses.slice(0, clauses.indexOf(lead)));
 };
 
 /** A member of an object that prints itself as `name=value`. */

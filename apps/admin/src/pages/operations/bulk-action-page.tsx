@@ -124,9 +124,10 @@ const Errors = ({ groups = [], messages, headlineSample, total }: OperationPrevi
   return (
     <div className="page-section preview-errors">
       {groups.length > 0 && <PreviewedErrors groups={groups} />}
-      {(mayBeMixed || (groups.length <= 1 && headlineSample?.headlines.length !== 1)) && (
+      {(mayBeMixed || groups.length <= 1) && (
         <SampleMessages
-          sample={headlineSample}
+          // Messages with one headline can still differ, in a number or where the headline has missed the reason.
+          sample={mayBeMixed || headlineSample?.headlines.length !== 1 ? headlineSample : undefined}
           total={total}
           messages={messages?.filter((one) => !listed.includes(one))}
         />

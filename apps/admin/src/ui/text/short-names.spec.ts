@@ -12,14 +12,16 @@ describe('a type', () => {
     ['charge-card', 20, 'charge-card'],
     ['com.example.warehouse.PublishStock', 24, '…warehouse.PublishStock'],
     ['com.nordlys.shipping.CancelCarrierPickupBookingCommand', 24, '…Cancel…BookingCommand'],
-    ['Nordlys.Shipping.Commands.CancelCarrierPickupBookingCommand', 16, '…Cancel…Command'],
-    ['Nordlys.Shipping.CancelPickupBooking+Command', 24, '…Cancel…Booking+Command'],
+    ['Nordlys.Shipping.Commands.CancelCarrierPickupBookingCommand', 16, '…Cancel…Booking…'],
+    ['Nordlys.Shipping.CancelPickupBooking+Command', 24, '…CancelPickupBooking…'],
     ['shipping.tasks.cancel_carrier_pickup_booking', 24, '…cancel…pickup_booking'],
     ['Shipping::Carriers::CancelCarrierPickupBookingJob', 30, '…CancelCarrierPickupBookingJob'],
     ['App\\Jobs\\Shipping\\CancelCarrierPickupBooking', 18, '…Cancel…Booking'],
-    ['App\\Jobs\\CancelCarrierPickupBooking@handle', 24, '…Cancel…Booking@handle'],
+    ['App\\Jobs\\CancelCarrierPickupBooking@handle', 24, '…Cancel…PickupBooking…'],
     ['com.nordlys.billing.invoice.paid.v2', 10, '…paid.v2'],
     ['com.nordlys.billing.invoice.paid.2', 8, '…paid.2'],
+    ['Claims.InpatientClaimRejectedEventHandler', 24, '…Inpatient…Rejected…'],
+    ['members.unsubscribe_from_newsletter.tasks.run', 30, '…unsubscribe_from_newsletter…'],
     ['CANCEL_CARRIER_PICKUP_BOOKING_V2', 18, 'CANCEL…BOOKING_V2'],
     ['Cancel the carrier pickup booking', 16, 'Cancel…booking'],
     ['Acme.Payments.CardPaymentNotAuthorized', 20, '…Card…NotAuthorized'],
@@ -33,8 +35,8 @@ describe('a type', () => {
   it.each([
     [
       ['shop.billing.background_tasks.run', 'shop.mail.background_tasks.run'],
-      16,
-      ['…billing…run', '…mail…run'],
+      26,
+      ['…billing.background_tasks…', '…mail.background_tasks.run'],
     ],
     [
       ['com.acme.shipping.events.PrintLabel', 'com.acme.returns.events.PrintLabel'],
@@ -43,8 +45,8 @@ describe('a type', () => {
     ],
     [
       ['a.b.SendWelcomeMailToCustomerJob', 'a.b.SendGoodbyeMailToCustomerJob'],
-      18,
-      ['…SendWelcome…Job', '…SendGoodbye…Job'],
+      24,
+      ['…SendWelcome…ToCustomer…', '…SendGoodbye…ToCustomer…'],
     ],
   ])('keeps a word in which it differs from a neighbour: %j', (types, most, expected) => {
     expect(cut(types, most, true)).toEqual(expected);

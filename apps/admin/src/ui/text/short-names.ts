@@ -37,7 +37,9 @@ const word = new RegExp(
 );
 /** A UUID, or a hash or number of 12 characters. `SyncS3BucketToArchive` is none. */
 const code = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|(?<![a-z\d])(?=(?:[a-z]*\d){3})[a-z\d]{12,}/giu;
-const version = /^v?\d+(?:(?:alpha|beta)\d*)?$/iu;
+/** A version, or a word with which the types of a framework end. Neither names the step of a type. */
+const ending =
+  /^(?:v?\d+(?:(?:alpha|beta)\d*)?|(?:job|task|worker|command|event|message|handler|consumer|listener|integration|domain)s?|run|handle|perform|execute)$/iu;
 /** Fewer characters of a word or a code would not be recognised. */
 const leastLength = 4;
 
@@ -60,20 +62,22 @@ const endsOf = (words: readonly Piece[], kept: number): Piece[] =>
     .toSorted(([left], [right]) => right - left)
     .map(([, character]) => character);
 
-/** `com.acme.CancelCarrierPickupJob.v2` becomes `…CancelCarrierPickupJob.v2`, then `…Cancel…PickupJob.v2`. */
-const orderOfType = (segments: readonly Piece[]): Piece[] => {
-  const lastAt = Math.max(
+const endingsAt = (pieces: readonly Piece[]): number =>
+  Math.max(
     0,
-    segments.findLastIndex(({ text }) => !version.test(text)),
-  );
-  const [leading, last] = [segments.slice(0, lastAt), segments.slice(lastAt, lastAt + 1)];
+    pieces.findLastIndex(({ text }) => !ending.test(text)),
+  ) + 1;
+
+/** `com.acme.CancelCarrierPickupJob.v2` becomes `…CancelCarrierPickupJob.v2`, then `…Cancel…PickupJob…`, then `…Cancel…Pickup…`. */
+const orderOfType = (segments: readonly Piece[]): Piece[] => {
+  const end = endingsAt(segments);
+  const [leading, words] = [segments.slice(0, end - 1), split(segments.slice(end - 1, end), word)];
   return [
-    ...leading.slice(0, -1),
-    // The segment before the last goes word by word, because it may name the step: `…Cancel…Pickup@handle`.
-    ...inner(split(leading.slice(-1), word)),
+    ...leading,
     ...split(leading, word).toReversed(),
-    ...inner(split(last, word)),
-    ...segments.slice(lastAt + 1),
+    ...segments.slice(end),
+    ...inner(words.slice(0, endingsAt(words))),
+    ...words.slice(endingsAt(words)).toReversed(),
   ];
 };
 

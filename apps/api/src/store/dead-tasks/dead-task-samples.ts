@@ -36,10 +36,16 @@ const bothEnds = (selection: Selection, tasks: number): Prepared => {
 const withoutIds = (text: string): string =>
   text.replaceAll(/[\w-]+/g, (word) => (/\d/.test(word) ? '#' : word));
 
+/** "Order 7 is late" and "Order 8 is late" have "Order … is late" in common. */
+const commonTextOf = (alike: readonly string[]): string => {
+  const [first = [], ...others] = alike.map((text) => text.split(/([\w-]+)/));
+  return first.map((word, at) => (others.every((words) => words[at] === word) ? word : '…')).join('');
+};
+
 /** "Order 7 is late" and "Order 8 is late" count as one headline, but "HTTP 502" and "HTTP 503" as two. */
 const countHeadlines = (headlines: readonly string[]): HeadlineSample['headlines'] =>
   [...groupBy(headlines, (one) => [/^\S+ · /.exec(one), causeCodesOf(one), withoutIds(one)].join()).values()]
-    .map((alike) => ({ headline: alike[0] ?? '', count: alike.length }))
+    .map((alike) => ({ headline: commonTextOf(alike), count: alike.length }))
     .sort((left, right) => right.count - left.count)
     .slice(0, maxMessages);
 
