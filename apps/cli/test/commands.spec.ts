@@ -541,7 +541,10 @@ describe('spool schedules', () => {
     );
     expect((await cli.run(['schedules'])).stdout).toMatch(/hourly.*@hourly UTC.*repairs/);
     expect((await cli.run(['schedules', 'resume', 'hourly'])).stdout).toMatch(
-      /its next time is .*:00:00\.$/m,
+      /^hourly is resumed; its next time is .*:00:00\.$/m,
+    );
+    expect((await cli.run(['schedules', 'resume', 'hourly'])).stdout).toMatch(
+      /^hourly was not paused; its next/,
     );
     expect((await cli.run(['schedules', 'trigger', 'hourly'])).stdout).toMatch(/^Enqueued task \d+\.$/m);
     const range = ['--from', '2026-01-01T00:00:00Z', '--to', '2026-01-01T02:00:00Z'];

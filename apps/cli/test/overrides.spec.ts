@@ -41,6 +41,26 @@ describe('The command line: overrides', () => {
     expect(await tasks.dequeue(queue)).toMatchObject([{ id: head.id }]);
   });
 
+  it('says when there is no pause and no limit to end', async () => {
+    const queue = await tasks.makeQueue();
+    await overrides('pause', queue, 'acme');
+    await overrides('limit', queue, 'globex', '--max-in-progress', '1');
+    for (const [command, key, note] of [
+      ['resume', 'acne', /^Nothing changed: the key had no pause/],
+      ['resume', 'globex', /^Nothing changed: the key had no pause/],
+      ['remove-limits', 'acme', /^Nothing changed: the key had no limits/],
+      ['resume', 'acme', /^$/],
+      ['remove-limits', 'globex', /^$/],
+    ])
+      expect(await overrides(command, queue, key)).toMatchObject({
+        code: 0,
+        stderr: expect.stringMatching(note),
+      });
+    expect(await printed('queues', 'resume', queue)).toBe(`${queue} was not paused.\n`);
+    await tasks.pause(queue);
+    expect(await printed('queues', 'resume', queue)).toBe(`${queue} is resumed.\n`);
+  });
+
   it('names the paused key for which a restart waits', async () => {
     const queue = await tasks.makeQueue();
     await makeDead(tasks, queue, [{ limitKey: 'acme' }]);

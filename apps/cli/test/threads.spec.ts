@@ -3,7 +3,7 @@ import { SpoolClient } from '@spool/client';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { enqueue, makeHeldOrder, takeOne, wrappedError } from '@spool/test-bed/support/picture.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
-import { commandLineOf } from './support/command-line.js';
+import { commandLine, commandLineOf } from './support/command-line.js';
 
 const spool = setUpSpool({ atEnd: expectConsistent });
 const cli = commandLineOf(spool);
@@ -63,6 +63,37 @@ describe('The command line: threads', () => {
       stdout: expect.stringMatching(/^order-3 is held: look/),
       stderr: expect.stringMatching(/replaces a hold without an end, by .*: audit/),
     });
+  });
+
+  it('says when a release finds no hold, and keeps its exit code and its JSON', async () => {
+    const client = makeClient();
+    await client.queues.put('unheld', {});
+    await enqueue(client, 'unheld', { threadId: 'order-5', payload: 1 });
+    for (const threadId of ['order-5', 'unknown']) {
+      const stdout = `Nothing changed: ${threadId} was not held.\n`;
+      expect(await run(`threads release ${threadId}`)).toEqual({ code: 0, stdout, stderr: '' });
+      expect(await cli.json('threads', 'release', threadId)).toEqual({ threadId, queue: null, hold: null });
+      await run(`threads hold ${threadId} --reason audit`);
+      expect(await printed(`threads release ${threadId}`)).toBe(`${threadId} is released.\n`);
+    }
+  });
+
+  it('names the queue whose hold a release has missed', async () => {
+    await makeClient().queues.put('own', { threadScope: 'queue' });
+    await run('threads hold order-6 --queue own --reason audit');
+    expect(await run('threads release order-6')).toMatchObject({
+      stdout: 'Nothing changed: order-6 was not held.\n',
+      stderr: expect.stringContaining('add --queue own'),
+    });
+    expect(await printed('threads release order-6 --queue own')).toBe('order-6 is released.\n');
+  });
+
+  it('releases a thread with a key that may not read its hold', async () => {
+    await run('threads hold order-7 --reason audit');
+    const { key } = await cli.json('keys', 'create', 'operator', '--scope', 'operate');
+    const operator = commandLine({ SPOOL_URL: spool.url, SPOOL_API_KEY: key });
+    expect((await operator.run(['threads', 'held'])).code).not.toBe(0);
+    expect((await operator.run(['threads', 'release', 'order-7'])).stdout).toBe('order-7 is released.\n');
   });
 
   it('names the limit that keeps the head waiting, and tells the head from the task behind it', async () => {

@@ -182,8 +182,8 @@ const addLimit = (overrides: Command): void => {
 };
 
 const endingCommands = [
-  ['resume', 'resume', 'Resume a limit key, which keeps its own limits'],
-  ['remove-limits', 'removeLimits', 'Remove the own limits of a limit key, which keeps its pause'],
+  ['resume', 'resume', 'pause', 'Resume a limit key, which keeps its own limits'],
+  ['remove-limits', 'removeLimits', 'limits', 'Remove the own limits of a limit key, which keeps its pause'],
 ] as const;
 
 /** `spool queues overrides …` */
@@ -211,13 +211,19 @@ export const addOverrides = (queues: Command): void => {
     );
   addPause(overrides);
   addLimit(overrides);
-  for (const [name, method, description] of endingCommands)
+  for (const [name, method, part, description] of endingCommands)
     keyCommand(overrides, name, description)
       .option('--reason <text>', 'the reason, for the audit log')
       .action(
         withContext(async ({ client, output }, queue: string, key: string, { reason }: TermsOptions) => {
+          const before = await ifReadable(client.overrides.list({ queue, limitKey: key }));
           const override = await client.overrides[method](queue, key, { reason });
           await output.result(override, sentenceOf(override));
+          // Spool accepts any key, so a misspelt one would look like a success.
+          if (before?.items.every((one) => one[part] === null) === true)
+            output.note(
+              `Nothing changed: the key had no ${part}. See: spool queues overrides list --queue ${queue}`,
+            );
         }),
       );
 };

@@ -77,7 +77,9 @@ const addControlCommands = (queues: Command): void => {
   subcommand(queues, 'resume <queue>', 'Resume a queue').action(
     withContext(async (context, name: string) => {
       const { client, output } = context;
-      await output.result(await client.queues.resume(name), `${name} is resumed.`);
+      const before = await ifReadable(client.queues.get(name));
+      const sentence = before?.paused === false ? `${name} was not paused.` : `${name} is resumed.`;
+      await output.result(await client.queues.resume(name), sentence);
       const keys = (await ifReadable(readPausedKeys(context, name))) ?? [];
       if (keys.length > 0)
         output.note(

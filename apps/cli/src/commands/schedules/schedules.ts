@@ -157,8 +157,10 @@ const addControlCommands = (schedules: Command): void => {
     'Resume a schedule, starting with the next time that it is due',
   ).action(
     withContext(async ({ client, output }, name: string) => {
+      const before = await ifReadable(client.schedules.get(name));
       const schedule = await client.schedules.resume(name);
-      await output.result(schedule, `${name} is resumed; its next time is ${formatTime(schedule.nextAt)}.`);
+      const change = before?.paused === false ? 'was not paused' : 'is resumed';
+      await output.result(schedule, `${name} ${change}; its next time is ${formatTime(schedule.nextAt)}.`);
     }),
   );
   subcommand(schedules, 'trigger <schedule>', 'Enqueue a schedule’s task now').action(

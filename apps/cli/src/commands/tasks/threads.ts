@@ -141,6 +141,23 @@ const holdThread = async (context: CommandContext, id: string, options: HoldOpti
   output.note(`This replaces a hold ${end}, by ${replaced.heldBy}: ${replaced.reason}`);
 };
 
+const releaseThread = async (
+  { client, output }: CommandContext,
+  id: string,
+  options: ScopeOptions,
+): Promise<void> => {
+  // The response of a release is the same whether or not the thread was held.
+  const earlier = await ifReadable(client.threads.holds({ threadId: id }));
+  const released = await client.threads.release(id, options);
+  if (earlier?.nextCursor !== null || earlier.items.some(({ queue }) => queue === released.queue))
+    return await output.result(released, `${id} is released.`);
+  await output.result(released, `Nothing changed: ${id} was not held.`);
+  for (const { queue } of earlier.items)
+    output.note(
+      `Another thread with this id is held: ${queue === null ? 'leave out --queue' : `add --queue ${queue}`}`,
+    );
+};
+
 /** Only the explanation of a ready head knows of the limits and the breaker that keep it waiting. */
 const describeHeadRun = async ({ client }: CommandContext, next: NextStep): Promise<string> => {
   const explanation =
@@ -176,9 +193,7 @@ const addHoldCommands = (threads: Command): void => {
     .option('--until <time>', 'the time at which the hold ends automatically, such as +1h', timeArgument)
     .action(withContext(holdThread));
   withScopeOption(subcommand(threads, 'release <id>', 'End the hold of a thread')).action(
-    withContext(async ({ client, output }, id: string, options: ScopeOptions) =>
-      output.result(await client.threads.release(id, options), `${id} is released.`),
-    ),
+    withContext(releaseThread),
   );
   withScopeOption(
     subcommand(
