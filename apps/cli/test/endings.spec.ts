@@ -4,7 +4,9 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
 import { afterEach, describe, expect, it } from '@jest/globals';
+import { ExpireTasks } from '@spool/api/features/tasks/expire-tasks.job.js';
 import type { CreatedApiKey } from '@spool/contracts';
+import { holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { setUpFolder, until } from '@spool/test-bed/support/eventually.js';
 import {
   type HttpProxy,
@@ -12,6 +14,7 @@ import {
   type ProxiedCall,
   startHttpProxy,
 } from '@spool/test-bed/support/http-servers.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
@@ -236,6 +239,48 @@ describe('spool work --until-empty', () => {
     ]);
     expect((await cli.run(['work', queue, '--exec', 'true', '--until-empty', '--type', 'a'])).code).toBe(0);
     expect(await statesIn(queue)).toEqual(['COMPLETED', 'COMPLETED', 'ENQUEUED', 'ENQUEUED']);
+  });
+
+  /** Runs a worker, and removes what keeps its dequeues empty once it has looked for ready tasks twice. */
+  const workPastObstacle = async (queue: string, remove: () => unknown) => {
+    let looks = 0;
+    const proxy = await startHttpProxy(spool.url, async (call) => {
+      await passOn(call);
+      if (call.path.includes('phase=ready')) looks += 1;
+    });
+    let hasEnded = false;
+    const running = commandLine({ SPOOL_URL: proxy.url, SPOOL_API_KEY: spool.apiKey })
+      .run(['work', queue, '--exec', 'true', '--until-empty'])
+      .finally(() => (hasEnded = true));
+    await until('two looks, or the end', () => looks >= 2 || hasEnded);
+    const before = await statesIn(queue);
+    await remove();
+    const { code } = await running;
+    proxy.close();
+    return { code, before, after: await statesIn(queue) };
+  };
+
+  it('waits for the only task while another transaction has locked it', async () => {
+    const queue = await tasks.makeQueue();
+    const { id } = await tasks.enqueue(queue);
+    const lock = await holdOpen(spool, 'SELECT id FROM tasks WHERE id = ? FOR UPDATE', [id]);
+    expect(await workPastObstacle(queue, () => lock.end())).toEqual({
+      code: 0,
+      before: ['ENQUEUED'],
+      after: ['COMPLETED'],
+    });
+  });
+
+  it('waits for a task behind older tasks that Spool has yet to expire', async () => {
+    const queue = await tasks.makeQueue();
+    const startExpiry = await stopJobs(spool.application, ExpireTasks);
+    const expired = repeat(2, { threadId: queue, expiresAt: '2020-01-01T00:00:00Z' });
+    await tasks.enqueueBatch(queue, [...expired, { threadId: queue }]);
+    expect(await workPastObstacle(queue, startExpiry)).toEqual({
+      code: 0,
+      before: ['ENQUEUED', 'ENQUEUED', 'ENQUEUED'],
+      after: ['COMPLETED', 'DEAD', 'DEAD'],
+    });
   });
 
   it('ends with a warning where the key may not list tasks', async () => {
