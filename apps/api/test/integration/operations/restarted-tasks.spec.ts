@@ -99,6 +99,21 @@ describe('The listed tasks of a restart', () => {
     expect((await outcomesOf(id))[1]).toBe('unrecorded');
   });
 
+  it('say that a task was forwarded when it died again, whatever becomes of its copy', async () => {
+    const { queue } = await makeTransfers(1);
+    const target = await here.makeQueue();
+    await here.putQueue(queue, { deadLetter: { mode: 'forward', queue: target } });
+    const id = await restart(queue);
+    const [newId] = await kill(queue, 1);
+    const forwarded = [{ newId, current: { outcome: 'forwarded', id: newId } }];
+    expect(await withErrors(id)).toMatchObject(forwarded);
+
+    expect(await workOff(here, target)).toEqual([(await here.task(newId)).forwardedAs]);
+    await operations.until(id, 'verified', ({ verifiedAt }) => verifiedAt !== null);
+    expect(await withErrors(id)).toMatchObject(forwarded);
+    expect((await operations.get(id)).current).toMatchObject({ removed: 1, completed: 0, dead: 0 });
+  });
+
   it('are dead again after an undo', async () => {
     const { queue, ids } = await makeTransfers(2);
     const { id } = await operations.create({ action: 'restart', filter: { queue }, canary: 1 });
