@@ -256,6 +256,8 @@ describe('the layout', () => {
 
     await expectShown(page.getByRole('status', { name: 'Live data' }).getByText(/^Not current, data/));
     expect(await page.evaluate(colorOf('.live-badge output'))).toBe(amber);
+    await page.setViewportSize({ width: 390, height: 844 });
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(390);
     // Only a new document has a running clock again.
     await page.goto('about:blank');
   });
