@@ -179,10 +179,11 @@ func repeat(ctx context.Context, within time.Duration, try func(context.Context)
 // NewTask is a task to enqueue. Every field is optional.
 type NewTask struct {
 	Type        string        `json:"type,omitempty"`
-	Payload     any           `json:"payload"`
+	Payload     any           `json:"payload"`            // Pass encoded JSON as json.RawMessage, because a []byte becomes base64.
 	ThreadID    string        `json:"threadId,omitempty"` // The tasks of a thread run one at a time.
 	LimitKey    string        `json:"limitKey,omitempty"`
-	DedupKey    string        `json:"dedupKey,omitempty"` // A repeated key gives the first task again.
+	DedupKey    string        `json:"dedupKey,omitempty"`   // A repeat gives the first task, or an error if its content differs.
+	DedupMatch  string        `json:"dedupMatch,omitempty"` // "key" gives the first task whatever its content.
 	Tags        []string      `json:"tags,omitempty"`
 	Priority    *int          `json:"priority,omitempty"` // From 0, the most urgent, to 9.
 	MaxAttempts int           `json:"maxAttempts,omitempty"`
@@ -345,7 +346,8 @@ func Typed[P any](handle func(ctx context.Context, task *Task, payload P) (any, 
 }
 
 // NoRetry wraps an error so that the task dies at once. Like RetryAfter and
-// PauseLimitKey, it returns an error even if err is nil.
+// PauseLimitKey, it returns an error even if err is nil. All three also work
+// inside other errors. In errors.Join, the first of them decides.
 func NoRetry(err error) error { return &failure{err: err, isFinal: true} }
 
 // RetryAfter wraps an error so that the next attempt comes after delay.
@@ -378,7 +380,12 @@ func failureOf(err error) *failure {
 	found := &failure{err: err}
 	errors.As(err, &found)
 	described := *found
-	described.kind = cmp.Or(found.kind, fmt.Sprintf("%T", found.err))
+	// The type of fmt.Errorf's wrapper would split one cause into several error groups.
+	cause := found.err
+	for slices.Contains([]string{"*fmt.wrapError", fmt.Sprintf("%T", found)}, fmt.Sprintf("%T", cause)) {
+		cause = errors.Unwrap(cause)
+	}
+	described.kind = cmp.Or(found.kind, fmt.Sprintf("%T", cause))
 	described.err = errors.New(err.Error())
 	return &described
 }
@@ -457,6 +464,8 @@ func NewWorker(client *Client, config Config) *Worker {
 }
 
 // Run runs tasks until ctx ends, and keeps trying through outages and refusals.
+// Only a refusal before the first accepted dequeue ends it, with an *Error, so
+// that a wrong API key or a missing queue fails a deployment.
 // Handlers get the values of ctx, but their context lasts for the grace period.
 // After that, Run waits three more seconds, and returns an error if it leaves
 // a task behind. The lease of such a task expires.
@@ -469,12 +478,19 @@ func (w *Worker) Run(ctx context.Context) error {
 	handlers, interrupt := context.WithCancelCause(context.WithoutCancel(ctx))
 	defer interrupt(ErrShutdown)
 	done, finish := context.WithCancel(context.Background())
+	refused := make(chan error, 1)
 	go func() {
 		defer finish()
-		w.poll(ctx, func(l *lease) { w.process(ctx, calls, handlers, l) })
+		if err := w.poll(ctx, func(l *lease) { w.process(ctx, calls, handlers, l) }); err != nil {
+			refused <- err
+		}
 		w.tasks.Wait()
 	}()
-	<-ctx.Done()
+	select {
+	case err := <-refused:
+		return err
+	case <-ctx.Done():
+	}
 	if sleep(done, w.config.GracePeriod) {
 		interrupt(ErrShutdown)
 		sleep(done, stopPatience)
@@ -561,7 +577,8 @@ func (w *Worker) observe(call string, err error) {
 }
 
 // poll keeps one dequeue open for the free slots, until ctx ends.
-func (w *Worker) poll(ctx context.Context, process func(*lease)) {
+func (w *Worker) poll(ctx context.Context, process func(*lease)) error {
+	var hasWorked bool
 	var free, failures int
 	var quietUntil time.Time
 	var wait time.Duration // A dequeue that does not wait shows at once whether Spool works.
@@ -575,6 +592,10 @@ func (w *Worker) poll(ctx context.Context, process func(*lease)) {
 		}
 		id, sentAt := rand.Text(), time.Now()
 		leases, err := w.dequeue(ctx, id, min(free, 500), wait)
+		// Only Spool's own refusals have a code. A gateway may still be starting.
+		if hasWorked = hasWorked || err == nil; !hasWorked && !isUnknown(err) && errorOf(err).Code != "" {
+			return err
+		}
 		w.observe("dequeue", err)
 		w.update(func() {
 			w.busy += len(leases)
@@ -602,6 +623,7 @@ func (w *Worker) poll(ctx context.Context, process func(*lease)) {
 		}
 		failures, wait = 0, pollWait
 	}
+	return nil
 }
 
 func (w *Worker) dequeue(ctx context.Context, id string, most int, wait time.Duration) ([]*lease, error) {

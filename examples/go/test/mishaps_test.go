@@ -157,6 +157,7 @@ func TestFailsAttemptAndKeepsSlot(t *testing.T) {
 		"password":  {returning(nil, &orderError{"dial mysql://ann:hunter2@db/shop"}), 2, "*test.orderError", "mysql://ann:***@db/shop"},
 		"huge":      {returning(nil, &orderError{strings.Repeat("€", 2<<20)}), 2, "*test.orderError", "€€€"},
 		"wrapped":   {returning(nil, fmt.Errorf("ship: %w", spool.NoRetry(&orderError{"gone"}))), 1, "*test.orderError", "ship: gone"},
+		"formatted": {returning(nil, spool.NoRetry(fmt.Errorf("ship: %w", &orderError{"gone"}))), 1, "*test.orderError", "ship: gone"},
 		"past":      {returning(nil, spool.RetryAfter(-time.Hour, &orderError{"late"})), 2, "*test.orderError", "late"},
 		"payload":   {spool.Typed(func(context.Context, *spool.Task, int) (any, error) { return nil, nil }), 1, "INVALID_PAYLOAD", "string"},
 		"follow-up": {func(_ context.Context, task *spool.Task) (any, error) {
@@ -256,14 +257,21 @@ func TestReportsHandlerThatIgnoresItsContext(t *testing.T) {
 	s.check(stop() == spool.ErrHandlersStuck && s.logged("ignores the end of its context"))
 }
 
-func TestWorksOnceMissingQueueExists(t *testing.T) {
+func TestNeedsItsQueueOnlyToStart(t *testing.T) {
 	s := newStage(t)
 	s.queue += "-later"
 	var refusal *spool.Error
+	isMissing := func(err error) bool { return errors.As(err, &refusal) && refusal.Code == "queue_not_found" }
 	_, err := s.client.Enqueue(t.Context(), s.queue, spool.NewTask{})
-	s.check(errors.As(err, &refusal) && refusal.Code == "queue_not_found", err)
-	worker, _ := s.start(spool.Config{Fallback: returning(nil, nil)})
-	s.until(func() bool { return errors.As(worker.Health(), &refusal) && refusal.Code == "queue_not_found" })
+	s.check(isMissing(err), err)
+	config := spool.Config{Queue: s.queue, Fallback: returning(nil, nil)}
+	s.check(isMissing(spool.NewWorker(s.client, config).Run(t.Context())))
+
+	s.call("PUT", "queues/"+s.queue, "{}", nil)
+	worker, _ := s.start(config)
+	s.check(s.ended(spool.NewTask{}).State == "COMPLETED")
+	s.call("DELETE", "queues/"+s.queue, "{}", nil)
+	s.until(func() bool { return isMissing(worker.Health()) })
 	s.call("PUT", "queues/"+s.queue, "{}", nil)
 	s.check(s.ended(spool.NewTask{}).State == "COMPLETED" && worker.Health() == nil && s.logged("works again"))
 }

@@ -2,6 +2,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"log"
@@ -31,7 +32,10 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	leaseMs, _ := strconv.Atoi(os.Getenv("LEASE_MS")) // Without a number, the queue's timeout applies.
+	leaseMs, err := strconv.Atoi(cmp.Or(os.Getenv("LEASE_MS"), "0")) // With 0, the queue's timeout applies.
+	if err != nil {
+		log.Fatal("LEASE_MS: ", err)
+	}
 	worker := spool.NewWorker(client, spool.Config{
 		Queue:            os.Getenv("SPOOL_QUEUE"),
 		Fallback:         spool.Typed(wait),

@@ -149,11 +149,12 @@ describe('An idle worker in Go', () => {
   });
 
   it.each([
-    ['a wrong API key', { SPOOL_API_KEY: 'wrong' }, /ERROR .*401 unauthenticated/],
-    ['a missing queue', { SPOOL_QUEUE: 'missing' }, /ERROR .*404 queue_not_found/],
-  ])('logs %s, and ends within five seconds', async (_, changes, cause) => {
+    ['a wrong API key', { SPOOL_API_KEY: 'wrong' }, /401 unauthenticated/],
+    ['a missing queue', { SPOOL_QUEUE: 'missing' }, /404 queue_not_found/],
+    ['a lease that is no number', { LEASE_MS: '30s' }, /LEASE_MS/],
+  ])('fails at its start with %s', async (_, changes, cause) => {
     const worker = await startIdle(changes);
-    await worker.untilLogged(cause);
-    await worker.expectQuickEnd();
+    expect(await worker.ended).toBe(1);
+    expect(worker.errors()).toMatch(cause);
   });
 });
