@@ -24,11 +24,15 @@ interface ClosedBreaker {
   readonly slices: readonly WindowSlice[];
 }
 
+/**
+ * Limit keys take turns as probes, in rounds. An ordinary probe, which rotates by priority and by task, begins a round.
+ * Up to three turns follow, each for a key that the round has not had. Then comes another ordinary probe, and so on.
+ */
 interface ProbeRound {
-  /** The limit keys that have had their probe in this round; none once the round is over. */
+  /** The limit keys that have had a probe in this round. The empty text stands for the tasks without a key. */
   readonly keys: readonly string[];
-  /** The priority of the round's first probe. The next round begins with a less urgent task. */
-  readonly priority: number;
+  /** The turns since the last ordinary probe. */
+  readonly turns: number;
 }
 
 /** An open breaker hands out only probes: single tasks that test whether the outage is over. */
@@ -39,9 +43,9 @@ export interface OpenBreaker {
   readonly probedAtMs: number;
   /** The tasks of the latest probes, oldest first. */
   readonly probedIds?: readonly string[];
-  /** The priority of the last probe. */
-  readonly probedPriority?: number;
-  /** Limit keys take turns as probes, in rounds. Absent until a probe has had a key. */
+  /** The priority of the last ordinary probe. */
+  readonly probedPriority?: number | undefined;
+  /** Absent until a probe has had a limit key. */
   readonly round?: ProbeRound | undefined;
   readonly reason: string | null;
 }
@@ -76,15 +80,20 @@ interface Probe {
   readonly limitKey?: string | null | undefined;
 }
 
-/**
- * A key that comes up again begins the next round. A task without a key ends the round, because a search cannot pass
- * over such tasks. So does the last key that can be remembered.
- */
-const roundAfter = ({ round }: OpenBreaker, { priority, limitKey = null }: Probe): ProbeRound | undefined => {
-  const goesOn = round !== undefined && round.keys.length > 0 && !round.keys.some((key) => key === limitKey);
-  if (!goesOn) return limitKey === null ? undefined : { keys: [limitKey], priority };
-  const isOver = limitKey === null || round.keys.length === rememberedProbes;
-  return { ...round, keys: isOver ? [] : [...round.keys, limitKey] };
+/** Without this limit, a queue with hundreds of failing keys would take as many probes to try another priority. */
+const turnsInRow = 3;
+
+/** The limit keys that the next probe passes over if it can; none if that probe is an ordinary one (B2). */
+export const keysToPass = ({ round }: OpenBreaker): readonly string[] =>
+  round === undefined || round.turns >= turnsInRow ? [] : round.keys;
+
+const roundAfter = (breaker: OpenBreaker, key: string): ProbeRound | undefined => {
+  const { keys = [], turns = 0 } = breaker.round ?? {};
+  const isTurn = keysToPass(breaker).length > 0;
+  // A turn goes to a key of the round only if no other key has a task.
+  if (keys.length === 0 || keys.length >= rememberedProbes || (isTurn && keys.includes(key)))
+    return key === '' ? undefined : { keys: [key], turns: 0 };
+  return { keys: [...new Set([...keys, key])], turns: isTurn ? turns + 1 : 0 };
 };
 
 /** Records that a probe has started (B2). Forecasts omit `task`, because they only need the time of the next probe. */
@@ -92,13 +101,9 @@ export const startProbe = (breaker: OpenBreaker, nowMs: number, task?: Probe): O
   if (task === undefined) return { ...breaker, probedAtMs: nowMs };
   const others = (breaker.probedIds ?? []).filter((id) => id !== task.id);
   const probedIds = [...others, task.id].slice(-rememberedProbes);
-  return {
-    ...breaker,
-    probedAtMs: nowMs,
-    probedIds,
-    probedPriority: task.priority,
-    round: roundAfter(breaker, task),
-  };
+  const round = roundAfter(breaker, task.limitKey ?? '');
+  const probedPriority = (round?.turns ?? 0) > 0 ? breaker.probedPriority : task.priority;
+  return { ...breaker, probedAtMs: nowMs, probedIds, probedPriority, round };
 };
 
 /** How many ready tasks a claim must read, so that at least one of them was not probed lately. */

@@ -145,20 +145,21 @@ describe('A breaker', () => {
     expect([probeCandidates(fresh), probeCandidates(after)]).toEqual([1, 3]);
   });
 
-  it.each<[(string | null)[], object | undefined]>([
-    [[null, null], undefined],
-    [['a', 'b'], { keys: ['a', 'b'], priority: 0 }],
-    [['a', 'b', 'a'], { keys: ['a'], priority: 2 }],
-    [['a', null], { keys: [], priority: 0 }],
-    [['a', null, 'b'], { keys: ['b'], priority: 2 }],
-    [['a', null, null], undefined],
-    [Array.from({ length: 101 }, (_, key) => `k${key}`), { keys: [], priority: 0 }],
-  ])('B2: remembers the keys of one round: %#', (keys, round) => {
+  it.each<[(string | null)[], object | undefined, number]>([
+    [[null, null], undefined, 1],
+    [['a', 'b'], { keys: ['a', 'b'], turns: 1 }, 0],
+    [['a', 'b', 'a'], { keys: ['a'], turns: 0 }, 2],
+    [['a', null], { keys: ['a', ''], turns: 1 }, 0],
+    [['a', null, null], undefined, 2],
+    [['a', 'b', 'c', 'd', 'a'], { keys: ['a', 'b', 'c', 'd'], turns: 0 }, 4],
+    [['a', 'b', 'c', 'd', 'a', 'e'], { keys: ['a', 'b', 'c', 'd', 'e'], turns: 1 }, 4],
+    [Array.from({ length: 101 }, (_, key) => `k${key}`), { keys: ['k100'], turns: 0 }, 100],
+  ])('B2: remembers the keys of one round: %#', (keys, round, priority) => {
     const after = keys.reduce<OpenBreaker>(
       (breaker, limitKey, index) => startProbe(breaker, index, { id: '1', priority: index, limitKey }),
       { state: 'open', sinceMs: 0, probedAtMs: 0, reason: null },
     );
-    expect(after.round).toEqual(round);
+    expect([after.round, after.probedPriority]).toEqual([round, priority]);
   });
 
   it('B6: keeps its times when a command is repeated', () => {

@@ -185,6 +185,24 @@ describe('A breaker', () => {
       expect(await here.takeOne(queue)).toMatchObject({ limitKey: 'a', priority: 5 });
     });
 
+    it('past failing tasks without a key, and past many keys that pause', async () => {
+      const behindKeyless = await makeWith([...backlogOf('a'), ...backlogOf(null), { limitKey: 'c' }]);
+      expect(await keysOfProbes(behindKeyless, 3)).toEqual(['a', null, 'c']);
+      const behindMany = await makeWith([
+        ...['a', 'b', 'c', 'd', 'e'].flatMap((key) => backlogOf(key)),
+        { limitKey: 'f' },
+      ]);
+      expect(await keysOfProbes(behindMany, 7)).toEqual(['a', 'b', 'c', 'd', 'a', 'e', 'f']);
+    });
+
+    it('and tries another priority at the fifth probe, however many keys fail', async () => {
+      const urgent = repeat(60).map((_, key) => ({ limitKey: `k${key}`, priority: 1 }));
+      const queue = await makeWith([...urgent, { limitKey: 'k0', priority: 9 }]);
+      await keysOfProbes(queue, 4);
+      await makeProbeDue(queue);
+      expect(await here.takeOne(queue)).toMatchObject({ priority: 9 });
+    });
+
     it('if their tasks are parked, and past a key that stays paused', async () => {
       const queue = await makeWith([
         ...backlogOf('a'),
