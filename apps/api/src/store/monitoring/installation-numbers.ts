@@ -226,7 +226,7 @@ type Counted = Omit<QueueNumbers, 'oldestReadyAgeMs' | 'unhandledTasks' | 'unhan
 const hasWorkers = ({ workers, tasks }: Counted): boolean => workers + tasks.in_progress > 0;
 
 /** The split of one queue can hold thousands of rows, so a replica reads only this many at a time. */
-const splitsAtOnce = 5;
+const splitsAtOnce = 3;
 
 const withOverrides = async (
   sql: Sql,

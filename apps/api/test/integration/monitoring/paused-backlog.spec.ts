@@ -172,6 +172,15 @@ describe('Monitoring reads few rows of a backlog, and finds the tasks behind it,
     },
   );
 
+  it('if 30 limited keys have their backlogs one after another, beside urgent tasks', async () => {
+    const { queue, add, change } = await setUpQueue();
+    await add(30_000, "CONCAT('k', n DIV 1000)", { priority: '9' });
+    await add(3_000, "'c'", { priority: '1', minutes: 0 });
+    await add(10, "'b'", { ...refunds, priority: '9' });
+    for (let key = 0; key < 30; key += 1) await change('set-limits', `k${key}`, { maxInProgress: 5 });
+    await expectRefundsNamed(queue);
+  });
+
   it('and counts a small paused backlog exactly among many other tasks', async () => {
     const { add, change } = await setUpQueue();
     await add(5_000, "IF(n < 600 AND n % 2 = 0, 'a', 'b')");
@@ -283,8 +292,8 @@ describe('A scrape of many queues with a paused key', () => {
 
   it('reads the samples of only a few long queues at a time', async () => {
     const { rows, queuesAtOnce } = await countFetched(8, 6_000);
-    expect(rows).toBeLessThan(8 * 7_000);
-    expect(queuesAtOnce).toBeLessThanOrEqual(5);
+    expect(rows).toBeLessThan(8 * 4_500);
+    expect(queuesAtOnce).toBeLessThanOrEqual(3);
     expect(queuesAtOnce).toBeGreaterThan(0);
   });
 });

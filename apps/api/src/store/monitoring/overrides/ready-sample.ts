@@ -65,8 +65,9 @@ const selectOfOtherTypes = (isOfOtherType: string): string => `
   WHERE queue_id = ? AND ${isOfOtherType} AND (${isSampled} OR ${isDue}) AND ${isNotSkipped} LIMIT ${most.tasks}`;
 /** The database tests the sample inside the index only if it also needs a column of the row, such as `enqueued_at`. */
 const selectSample = `
-  SELECT /* scan: a sample of the ready tasks, up to a limit */ limit_key, enqueued_at FROM tasks FORCE INDEX (tasks_ready)
-  WHERE queue_id = ? AND (${inMainLane} OR lane > '') AND ${isDue} AND ${isSampled} LIMIT ${2 * most.tasks}`;
+  SELECT /* scan: a sample of the ready tasks, up to a limit */ COUNT(*) AS tasks, SUM(limit_key IN (?)) AS found, MAX(enqueued_at) AS latest
+  FROM (SELECT limit_key, enqueued_at FROM tasks FORCE INDEX (tasks_ready)
+    WHERE queue_id = ? AND (${inMainLane} OR lane > '') AND ${isDue} AND ${isSampled} LIMIT ${2 * most.tasks}) r`;
 
 /** The row of a {@link ReadyGroup}. `lane` has the limit key, also in the main lane. */
 export interface GroupRow {
@@ -126,24 +127,23 @@ interface Scan {
 export const hasBacklog = ({ largestRoom }: RestrictedKey, tasks: number): boolean =>
   tasks > Math.min(largestRoom, most.tasks);
 
-/** The keys whose backlogs a priority has met. Once the search for keys is over, these include every paused key. */
-const backlogsOf = ({ counts }: Scan, { keys }: Restricted, isSearching: boolean): string[] =>
-  [...keys]
-    .filter(([key, one]) =>
-      one.isPause ? !isSearching || counts.has(key) : hasBacklog(one, counts.get(key) ?? 0),
-    )
-    .map(([key]) => key);
+/** The keys that a priority's next page skips: those whose backlogs it has met, and after the search every paused key. */
+const keysToSkip = ({ counts }: Scan, { keys }: Restricted, found: MainLane, page: number): string[] =>
+  [...(found.restricted.length < pageRows ? [] : keys)].flatMap(([key, one]) => {
+    const isMet = one.isPause
+      ? page > most.searchingPages || counts.has(key)
+      : hasBacklog(one, counts.get(key) ?? 0);
+    // With enough other tasks, the read only looks for the first tasks of this priority.
+    return isMet || found.others.length >= most.tasks ? key : [];
+  });
 
 /** Reads a queue's main lane in pages. Each page skips the backlogs that the earlier pages have met. */
 export const readMainLane = async (sql: Sql, queueId: number, restricted: Restricted): Promise<MainLane> => {
   const found: MainLane = { restricted: [], others: [], hasAllOthers: true, endsInBacklog: false };
   /** Returns whether the page has a task of a restricted key; null if the priority has no further task. */
-  const readPage = async (scan: Scan, limit: number, isSearching: boolean): Promise<boolean | null> => {
+  const readPage = async (scan: Scan, limit: number, page: number): Promise<boolean | null> => {
     const { priority, last, counts } = scan;
-    const skipped = skipping(
-      found.restricted.length < pageRows ? [] : backlogsOf(scan, restricted, isSearching),
-      restricted,
-    );
+    const skipped = skipping(keysToSkip(scan, restricted, found, page), restricted);
     const [at, id] = [last?.ready_at ?? new Date(0), BigInt(last?.first_id ?? 0)];
     const rows = await sql.rows<TaskRow>(selectPage, [
       queueId,
@@ -168,7 +168,7 @@ export const readMainLane = async (sql: Sql, queueId: number, restricted: Restri
   let open = priorities.map((priority): Scan => ({ priority, covered: 0, others: 0, counts: new Map() }));
   for (let page = 0; open.length > 0; page += 1) {
     const limit = Math.ceil(pageRows / open.length);
-    const ends = await Promise.all(open.map((scan) => readPage(scan, limit, page <= most.searchingPages)));
+    const ends = await Promise.all(open.map((scan) => readPage(scan, limit, page)));
     open = open.filter((scan, index) => {
       if (ends[index] === null) return false;
       // The longest wait can be at any priority, so each reads its first tasks whatever the others have supplied.
@@ -193,9 +193,10 @@ export const estimateRestricted = async (
   keys: ReadonlySet<string>,
 ) => {
   const step = Math.min(sampleStep, Math.ceil(ready / most.tasks));
-  const rows = await sql.rows<{ limit_key: Buffer | null }>(selectSample, [queueId, sampleBound(step)]);
-  const found = rows.filter((row) => keys.has(textOrNull(row.limit_key) ?? '')).length;
-  const weight = rows.length === 2 * most.tasks ? step : ready / Math.max(1, rows.length);
+  const values = [sortedBytes([...keys]), queueId, sampleBound(step)];
+  const [row] = await sql.rows<Record<'tasks' | 'found', number | string | null>>(selectSample, values);
+  const [tasks, found] = [Number(row?.tasks), Number(row?.found)];
+  const weight = tasks === 2 * most.tasks ? step : ready / Math.max(1, tasks);
   return { count: Math.round(found * weight), isEstimate: step > 1 };
 };
 
