@@ -211,7 +211,8 @@ function launch(server, files, { port, socket }, options) {
  * @returns {Promise<RunningServer | undefined>} undefined when the server ended instead
  */
 async function launchAndWait(server, files, address, { onLaunch, options }) {
-  rmSync(files.pidFile, { force: true });
+  // After a crash, MySQL refuses to start while any program has the id in the lock file of its socket.
+  for (const stale of [files.pidFile, `${address.socket}.lock`]) rmSync(stale, { force: true });
   const launched = launch(server, files, address, options);
   const launchedIdentity = launched.pid === undefined ? undefined : identifyProcess(launched.pid);
   if (launched.pid !== undefined && launchedIdentity !== undefined) {

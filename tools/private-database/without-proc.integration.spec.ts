@@ -101,6 +101,7 @@ it.each([
     noteFile(),
     JSON.stringify({ ...first.note, pid: other.pid, identity: identityOf(other.pid) }),
   );
+  writeFileSync(path.join(directory, 'database', 'server.sock.lock'), `${other.pid}\n`);
 
   const second = await start();
   expect(await isGreeting(second.note.port)).toBe(true);
