@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { deadFilterText, groupFilterText } from './dead-search.js';
-import { headline, sharedText } from './listed-error.js';
+import { headline, rootCause, sharedText } from './listed-error.js';
 import { jsonText } from './json.js';
 import { limits } from './limits.js';
 import { pageOf, paging, searchedPageOf } from './paging.js';
@@ -10,7 +10,6 @@ import { queueName, tag, taskId, taskType, threadId } from './scalars.js';
 import { deleteResult, resultsOf, taskIds } from './batch-results.js';
 import { deathHold, taskAttempt, taskError, taskSummary } from './task.js';
 import { timeRange, timestampIn, timestampOut } from './time.js';
-import { rootCause } from './traces/root-cause.js';
 
 /** A dead task, with its last error and its error group. */
 export const deadTask = z.object({

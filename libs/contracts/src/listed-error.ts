@@ -1,6 +1,19 @@
 /** The members with which a list describes an error beside its type and its message. */
 import { z } from 'zod';
 
+/** The innermost error of a stack trace, and where the application met it. */
+export const rootCause = z.object({
+  type: z.string().nullable(),
+  message: z.string(),
+  function: z.string().optional().describe("The innermost of the application's own functions in the trace."),
+  place: z.string().optional().describe('The file and the line of that function.'),
+  caller: z
+    .string()
+    .optional()
+    .describe("The application's function that called it, if a library threw the error."),
+});
+export type RootCause = z.infer<typeof rootCause>;
+
 /** The member that accompanies `rootCause` in a list. */
 export const headline = z
   .string()

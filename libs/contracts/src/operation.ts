@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { deadTaskFilter } from './dead-task.js';
 import { describedEnum } from './descriptions.js';
-import { headline, sharedText } from './listed-error.js';
+import { headline, rootCause, sharedText } from './listed-error.js';
 import { limits } from './limits.js';
 import { overrideTerms } from './override.js';
 import { paging } from './paging.js';
@@ -22,7 +22,6 @@ import { sideEffects } from './side-effects.js';
 import { liveTaskFilter } from './task-query.js';
 import { taskPhase } from './task.js';
 import { timestampIn, timestampOut } from './time.js';
-import { rootCause } from './traces/root-cause.js';
 
 /** An operation's id: a decimal string. */
 export const operationId = decimalId('An operation id').meta({

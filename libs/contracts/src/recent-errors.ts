@@ -1,11 +1,10 @@
 import { z } from 'zod';
 import { paragraphs } from './descriptions.js';
-import { headline, sharedText } from './listed-error.js';
+import { headline, rootCause, sharedText } from './listed-error.js';
 import { limits } from './limits.js';
 import { noMembers, route } from './route.js';
 import { queueName, taskId } from './scalars.js';
 import { timestampOut } from './time.js';
-import { rootCause } from './traces/root-cause.js';
 
 const listedMessage = z
   .string()

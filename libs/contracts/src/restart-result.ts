@@ -1,10 +1,9 @@
 /** What has become of the tasks of a restart by now. The console and the command line share its words. */
 import { z } from 'zod';
-import { headline } from './listed-error.js';
+import { headline, rootCause } from './listed-error.js';
 import { limits } from './limits.js';
 import { taskId } from './scalars.js';
 import { timestampOut } from './time.js';
-import { rootCause } from './traces/root-cause.js';
 
 const count = z.int().min(0);
 

@@ -1,11 +1,10 @@
 import { z } from 'zod';
 import { auditActor } from './audit.js';
-import { headline } from './listed-error.js';
+import { headline, rootCause } from './listed-error.js';
 import { limits } from './limits.js';
 import { pendingOperations } from './pending-operation.js';
 import { joinId, queueName, taskId } from './scalars.js';
 import { timestampOut } from './time.js';
-import { rootCause } from './traces/root-cause.js';
 
 /** A task's state. RESTARTED and FORWARDED tasks have left the DLQ and are kept until their retention ends. */
 export const taskState = z

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { headline } from './listed-error.js';
+import { headline, rootCause } from './listed-error.js';
 import { limits } from './limits.js';
 import { overrideTerms } from './override.js';
 import { pageOf, paging } from './paging.js';
@@ -8,7 +8,6 @@ import { queueName, taskId, threadId, wholeNumberText } from './scalars.js';
 import { taskSummary } from './task.js';
 import { hiddenMember, threadHold, threadMember, threadSummary } from './thread.js';
 import { timestampOut } from './time.js';
-import { rootCause } from './traces/root-cause.js';
 
 /** A task before or behind the front of a strip. */
 export const stripTask = z.object({

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { errorGroupId } from './dead-task.js';
 import { paragraphs } from './descriptions.js';
-import { headline } from './listed-error.js';
+import { headline, rootCause } from './listed-error.js';
 import { limits } from './limits.js';
 import { pageOf, paging } from './paging.js';
 import { route } from './route.js';
@@ -9,7 +9,6 @@ import { queueName, taskId, threadId } from './scalars.js';
 import { nextStep } from './explanation.js';
 import { deadTaskGone, holdRootCause, taskAttempt, taskError, taskSummary } from './task.js';
 import { timestampIn, timestampOut } from './time.js';
-import { rootCause } from './traces/root-cause.js';
 
 /** A member in a queue that the caller may not read. */
 export const hiddenMember = z.object({ hidden: z.literal(true) });

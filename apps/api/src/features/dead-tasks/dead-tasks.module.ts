@@ -13,7 +13,7 @@ export const deadTasksJobs = [GroupDeadTasks];
 /**
  * The dead letter queue: its lists, exports and restarts, and the groups of its errors.
  *
- * `libs/contracts/src/traces` parses stack traces, so that Spool can shorten them, compute their fingerprints
+ * `libs/contracts/src/error-analysis` parses stack traces, so that Spool can shorten them, compute their fingerprints
  * and show them in the console. `shared/error-fingerprint.ts` chooses the error group when a task dies.
  * `shared/fingerprint` removes values and names from the message. Lists read root causes from the stored
  * traces. `apps/api/test/support/errors` contains recorded errors for the tests, sorted by cause.

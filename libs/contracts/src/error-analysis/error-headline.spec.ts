@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { errorHeadline } from './error-headline.js';
-import { limits } from './limits.js';
+import { limits } from '../limits.js';
 
 const headlineOf = (message: string, stack?: string) => errorHeadline({ type: null, message, stack });
 const captured = JSON.parse(
-  readFileSync(path.join(import.meta.dirname, '../../test-bed/support/captured-errors.json'), 'utf8'),
+  readFileSync(path.join(import.meta.dirname, '../../../test-bed/support/captured-errors.json'), 'utf8'),
 );
 
 describe('The headline of an error', () => {

@@ -1,5 +1,5 @@
 /** Finds the reason in the lines and the clauses of a text, and moves it to the front. */
-import { limits } from '../limits.js';
+import { limits } from '../../limits.js';
 import {
   announcement,
   hasWords,

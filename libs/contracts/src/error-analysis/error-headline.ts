@@ -9,7 +9,7 @@ import {
   reasonWord,
   statusIn,
 } from './headlines/words.js';
-import { limits } from './limits.js';
+import { limits } from '../limits.js';
 import { type CauseChain, type ParsedTrace, parseTrace } from './traces/parse-trace.js';
 import { withoutPackage } from './traces/root-cause.js';
 import { messageCharacters, type TracedError } from './traces/trace.js';
@@ -61,7 +61,7 @@ const withLineBreaks = (text: string): string => text.replaceAll('<EOL>', '\n');
 /** The gap is ASCII, because V8 searches a text of single bytes much faster. */
 const proseOf = (text: string): string => withLineBreaks(endsOf(text, endCharacters, endCharacters, ' ... '));
 
-/** The usual way to throw after a failed call is `${what} failed: ${status} ${body}`. An order's number has no such label. */
+/** Finds the status before a response's body: 503 in `Booking failed: 503 {…}`, but nothing in `Order 503 {…}`. */
 const statusBeforeBody = /(?:^|[:(-] ?|\b(?:error|failed|with|got) )([45]\d\d)[):, -]{0,4}["'[]{0,2}$/i;
 const errorMember =
   /(?:errors?|error_description|(?<!de)fault|exception|(?:\b|error_?|status_?)code|details?)\\?["']? ?(?::|=>)/i;

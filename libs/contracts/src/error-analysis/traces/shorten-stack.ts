@@ -1,5 +1,5 @@
-import { limits } from '../limits.js';
-import { utf8Bytes } from '../utf8.js';
+import { limits } from '../../limits.js';
+import { utf8Bytes } from '../../utf8.js';
 import { type ParsedTrace, parseTrace } from './parse-trace.js';
 import { cutLine, messageCharacters, type TracedError, type TraceFrame } from './trace.js';
 

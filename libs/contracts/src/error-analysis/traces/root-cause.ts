@@ -1,18 +1,5 @@
-import { z } from 'zod';
+import type { RootCause } from '../../listed-error.js';
 import { applicationFramesOf, type CauseChain } from './parse-trace.js';
-
-/** The innermost error of a stack trace, and where the application met it. */
-export const rootCause = z.object({
-  type: z.string().nullable(),
-  message: z.string(),
-  function: z.string().optional().describe("The innermost of the application's own functions in the trace."),
-  place: z.string().optional().describe('The file and the line of that function.'),
-  caller: z
-    .string()
-    .optional()
-    .describe("The application's function that called it, if a library threw the error."),
-});
-export type RootCause = z.infer<typeof rootCause>;
 
 /** An error without a cause is its own root cause. Its reported type and message are more exact than the printed ones. */
 export const rootCauseOf = (reported: Pick<RootCause, 'type' | 'message'>, chain: CauseChain): RootCause => {

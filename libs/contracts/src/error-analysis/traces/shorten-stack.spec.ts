@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
-import { limits } from '../limits.js';
+import { limits } from '../../limits.js';
 import { parseTrace, topFrameOf } from './parse-trace.js';
 import { shortenStack } from './shorten-stack.js';
-import { utf8Bytes } from '../utf8.js';
+import { utf8Bytes } from '../../utf8.js';
 
 const mark = '[... part of the stack trace is left out ...]';
 const limit = limits.errorStackBytes;
