@@ -92,7 +92,7 @@ const exceptions: readonly Exception[] = [
     reason: 'A problem’s message is a sentence for people. Programs read its kind and its numbers.',
   },
   {
-    releases: ['0.7.0', '0.8.0', '9e676495'],
+    releases: ['0.7.0', '9e676495'],
     guard: 'reads',
     matches:
       /^\/v1\/problems\S* items \d+ message: "Key .* was paused .* became "Tasks of key .* have waited /,
