@@ -67,7 +67,7 @@ const generators = {
 interface Recipe {
   /** A part of the command that generates the client, by which its block is found in the guide. */
   readonly command: string;
-  /** The file of `recipes` that takes the guide's code. */
+  /** The program in `tools/testing/languages/recipes` into which the test pastes the guide's code, such as `main.go`. */
   readonly program: string;
   readonly compile: (cwd: string, program: string) => Promise<Command>;
   /** Only for Python: the type that Spool stores for a `Decimal`, or the type of the error. */

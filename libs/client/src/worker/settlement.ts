@@ -101,7 +101,10 @@ const pauseIn = (thrown: unknown): PauseLimitKeyError | undefined => {
   return undefined;
 };
 
-/** Whether the errors around a pause say more than the pause. The wrapper of an HTTP client only repeats its cause. */
+/**
+ * Whether an error that wraps a pause has a message of its own, which is worth a line in the log. "Sync failed" around
+ * the pause "Too many requests" has one. An HTTP client's wrapper that repeats "Too many requests" has none.
+ */
 export const addsText = (thrown: unknown): boolean => {
   const pause = pauseIn(thrown);
   let error = thrown;

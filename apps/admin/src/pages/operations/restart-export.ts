@@ -21,7 +21,7 @@ const columns: CsvColumns<OperationTask> = {
   'First outcome': ({ outcome }) => firstOutcomes[outcome].label,
 };
 
-/** Saves the tasks of a restart as CSV: all of them, or those with one first outcome. */
+/** Saves the tasks of a restart as CSV: all of them, or only those whose first run after the restart had this outcome. */
 export const exportRestart = (
   { id, total }: Operation,
   outcome: OperationOutcome | undefined,

@@ -34,7 +34,10 @@ const outcomeOfState = {
   removed: 'unrecorded',
 } as const satisfies Readonly<Record<LatestRestart['state'], CurrentOutcome>>;
 
-/** The end that the operation itself has recorded, if nothing can follow it. A cancelled task can be restored. */
+/**
+ * Returns the outcome of a restarted task if it cannot change any more, because the task has completed or was deleted.
+ * Returns null for a task that died again or was cancelled: somebody may have restarted or restored it since.
+ */
 const finalOutcomeOf = ({ outcome, code }: OperationTask): CurrentOutcome | null => {
   if (outcome === 'passed') return 'completed';
   return outcome === 'removed' && code === null ? 'deleted' : null;
