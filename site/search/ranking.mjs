@@ -20,7 +20,7 @@ const weightOf = (/** @type {string} */ address) =>
   projectPages.test(address) || generatedPages.test(address) ? 0.5 : 1;
 
 /**
- * The terms to look for. A name that the manual lacks, such as `max_retries`, is replaced by its parts.
+ * The terms to look for. A name that the manual lacks, such as `maximum_retries`, is replaced by its parts.
  *
  * @param {MiniSearch} index
  * @param {string} word
