@@ -47,7 +47,7 @@ export const awaitBookmarks = async (
 
 export type Judgement = Required<Pick<StageResult, 'findings' | 'shortfalls'>>;
 
-/** Judges the replicas that read from no bookmark. They are right to do so while reads from the start are quick. */
+/** Judges the replicas that used no bookmark. A replica needs a bookmark only if reads without a bookmark are slow. */
 export const judgeBookmarks = (
   unusedIndexes: readonly number[],
   part: string,

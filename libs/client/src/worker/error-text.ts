@@ -58,7 +58,7 @@ const isInstance = (value: unknown): value is object => {
 export const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
 const reasonFields = ['message', 'msg', 'errmsg', 'reason', 'detail', '_tag', 'code', 'status', 'statusCode'];
-/** Where a result keeps its failure, as in neverthrow or Effect, and where a validator keeps its findings. */
+/** The fields that hold a nested failure, as in a result of neverthrow or Effect, or a validator's findings. */
 const findingFields = ['error', 'cause', 'failure', 'left', 'reasons', 'errors', 'issues', 'children'];
 
 const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
