@@ -9,6 +9,7 @@ import { readFailureTokens } from '../../store/tasks/failed-attempts.js';
 import { readFinished } from '../../store/tasks/finished-tasks.js';
 import type { Lease } from '../../store/leases/leases.js';
 import { type QueueRecord, readQueues } from '../../store/queues/queues.js';
+import { locateTasks } from '../../store/tasks/tasks.js';
 
 /** A token that a caller presents for a task. */
 export interface PresentedToken {
@@ -34,15 +35,20 @@ export const withTokenStates = async <Token extends PresentedToken>(
   tokens: readonly Token[],
 ): Promise<(Token & { readonly state: TokenState })[]> => {
   const others = idsOf(tokens.filter(({ id, leaseToken }) => holders.get(id)?.lease?.token !== leaseToken));
-  const endedTasks = await readEnded(sql, others);
+  // Not every task is locked here, and a deletion removes the failed attempts too. So the attempts are read first: if
+  // the task still exists afterwards, they were complete.
   const failureTokens = await readFailureTokens(sql, others);
+  const wereLive = others.filter((id) => holders.has(id));
+  const live = new Set(idsOf(await locateTasks(sql, wereLive)));
+  const leftIds = new Set(others.filter((id) => !live.has(id)));
+  const endedTasks = await readEnded(sql, [...leftIds]);
   const otherQueues = await readQueues(
     sql,
     [...endedTasks.values()].map(({ queueId }) => queueId).filter((id) => !queues.has(id)),
   );
   const stateOf = ({ id, leaseToken, audit }: Token): TokenState => {
     const ended = endedTasks.get(id) ?? null;
-    const holder = holders.get(id);
+    const holder = leftIds.has(id) ? undefined : holders.get(id);
     const queueId = (ended ?? holder)?.queueId ?? 0;
     const queue = queues.get(queueId) ?? otherQueues.get(queueId);
     if (queue === undefined || !coversQueue(audit.caller, queue.name)) return tokenStateOf(null, leaseToken);

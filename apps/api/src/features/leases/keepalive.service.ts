@@ -151,10 +151,7 @@ interface LockedHolders {
   readonly nowMs: number;
 }
 
-/**
- * Locks the leases of these tasks. The tasks are read without a lock, because a task's lease key never changes. Tasks
- * without a lease are read again, in case they were deleted in the meantime.
- */
+/** Locks the leases of these tasks. The tasks are read without a lock, because a task's lease key never changes. */
 const lockHolders = async (sql: Sql, ids: readonly string[]): Promise<LockedHolders> => {
   const locations = await locateTasks(sql, ids);
   const keys = locations.map(({ id, threadKey }) => leaseKeyOf(id, threadKey));
@@ -179,9 +176,6 @@ const lockHolders = async (sql: Sql, ids: readonly string[]): Promise<LockedHold
     if (lease !== undefined && hasReserved(lease, id)) reservedTokens.set(id, lease.token);
     holders.set(id, { queueId, lease: lease?.taskId === id ? lease : null });
   }
-  const unheld = [...holders].flatMap(([id, { lease }]) => (lease === null ? [id] : []));
-  const live = new Set(idsOf(await locateTasks(sql, unheld)));
-  for (const id of unheld) if (!live.has(id)) holders.delete(id);
   return { holders, busyTokens, reservedTokens, queues, nowMs };
 };
 

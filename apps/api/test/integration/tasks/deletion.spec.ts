@@ -1,5 +1,5 @@
 // @eachServer The servers differ in how they lock rows.
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
 import { byHand, countRows, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { expireLeases, sweepOnce, until } from '@spool/test-bed/support/eventually.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
@@ -13,6 +13,7 @@ import {
 } from '@spool/test-bed/support/task-calls.js';
 import { neverMs, setUpTimers } from '@spool/test-bed/support/timers.js';
 import { UrgentDatabase } from '../../../src/database/database.js';
+import { PipelinedSession } from '../../../src/database/pipelined-session.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 const timers = setUpTimers();
@@ -181,6 +182,49 @@ describe('A deletion during another change', () => {
     await outside.end();
     expect(await deleted).toMatchObject([{ id, status: 'ok' }]);
     expect(await prolonged).toMatchObject([{ id, status: 'error', code: 'task_not_found' }]);
+  });
+
+  const codeOf = async (path: string, body: object) =>
+    (await here.call<{ code: string }>('POST', path, body)).body.code;
+  const lateCalls = {
+    keepalive: async (held) => (await here.keepalive([held]))[0].code,
+    failure: async (held) => (await here.fail([held]))[0].code,
+    pause: ({ id, leaseToken }) => codeOf(`/v1/tasks/${id}/pause-limit-key`, { leaseToken, forMs: 60_000 }),
+    log: ({ id, leaseToken }) => codeOf(`/v1/tasks/${id}/logs`, { leaseToken, lines: [{ message: 'late' }] }),
+  };
+
+  // A failure and a log line lock a live task, so a deletion cannot overtake them until the task has ended.
+  it.each([
+    ['keepalive', 'waiting'],
+    ['keepalive', 'running'],
+    ['keepalive', 'dead'],
+    ['pause', 'waiting'],
+    ['pause', 'dead'],
+    ['failure', 'dead'],
+    ['log', 'dead'],
+  ])('R12: makes a late %s for a %s task return task_not_found, not lease_lost', async (call, state) => {
+    const queue = await here.makeQueue({ backoff: noBackoff });
+    const { id } = await here.enqueue(queue, { limitKey: 'acme' });
+    const first = await here.takeOne(queue);
+    await here.fail([first]);
+    const second = state === 'waiting' ? null : await here.takeOne(queue);
+    if (state === 'dead') await here.fail([second], { retryable: false });
+    expect(await lateCalls[call](first)).toBe('already_settled');
+
+    // A keepalive locks a lease that is free, which the deletion needs. So it must find the lease locked.
+    const outside = await holdOpen(spool, 'SELECT token FROM leases WHERE task_id = ? FOR UPDATE', [id]);
+    if (state !== 'running') await outside.end();
+    const { rows } = PipelinedSession.prototype;
+    const reads = jest.spyOn(PipelinedSession.prototype, 'rows');
+    reads.mockImplementation(async function (text, parameters) {
+      if (text.startsWith('SELECT a.task_id, a.attempt, a.token')) {
+        reads.mockRestore();
+        if (state === 'running') await outside.end();
+        await elsewhere.delete([id]);
+      }
+      return await rows.call(this, text, parameters);
+    });
+    expect(await lateCalls[call](first).finally(() => reads.mockRestore())).toBe('task_not_found');
   });
 
   it('R8: finds the task that was completed, retried or died meanwhile', async () => {
