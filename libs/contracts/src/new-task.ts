@@ -183,7 +183,6 @@ export const finalTask = z
     dependentSchemas: dependentTimes,
   });
 export type FinalTask = z.output<typeof finalTask>;
-export type FinalTaskInput = z.input<typeof finalTask>;
 
 /** Makes a join of the tasks of a batch (J1 to J4). */
 export const newJoin = z.strictObject({
@@ -197,7 +196,6 @@ export const newJoin = z.strictObject({
   ),
 });
 export type NewJoin = z.output<typeof newJoin>;
-export type NewJoinInput = z.input<typeof newJoin>;
 
 /** New tasks that are enqueued all or nothing. */
 export const newTaskBatch = z.strictObject({

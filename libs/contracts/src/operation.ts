@@ -353,7 +353,6 @@ export type RepeatedFailure = z.infer<typeof repeatedFailure>;
  * restarts the rest anyway. `untested`: no task is left to try, and none has completed.
  */
 export const operationGroupState = z.enum(['waiting', 'canary', 'passed', 'stopped', 'forced', 'untested']);
-export type OperationGroupState = z.infer<typeof operationGroupState>;
 
 /** An error group of a restart with `canaryPerGroup`. */
 export const operationGroup = z.object({

@@ -56,6 +56,13 @@ export const csvLine = (cells: readonly string[], quoting: 'always' | 'as-needed
   return `${quoted.join(',')}\r\n`;
 };
 
+/** A line of an export, in which every cell is quoted and marked as text. */
+export const markedCsvLine = (cells: readonly (string | number | null | undefined)[]): string =>
+  csvLine(
+    cells.map((cell) => markAsText(String(cell ?? ''))),
+    'always',
+  );
+
 /** The inverse of {@link markAsText}. */
 export const unmarkText = (cell: string): string =>
   (cell.startsWith("'") && needsMark(cell) ? cell.slice(1) : cell).replace(markedInnerFormula, '$1');

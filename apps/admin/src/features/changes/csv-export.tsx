@@ -1,7 +1,7 @@
 /** Saves a list of tasks as a CSV file for people. A toast shows the progress, so the export outlives its page. */
 import { Button } from '@mantine/core';
 import { notifications } from '@mantine/notifications';
-import { csvLine, markAsText } from '@spool/contracts';
+import { markedCsvLine } from '@spool/contracts';
 import { errorOf } from '../../api/client.js';
 import { formatCount, formatCounted } from '../../ui/format.js';
 import { showFailure, showSuccess } from './toasts.js';
@@ -28,12 +28,6 @@ export const saveFile = (name: string, content: Blob): void => {
   Object.assign(document.createElement('a'), { href: url, download: name }).click();
   URL.revokeObjectURL(url);
 };
-
-const lineOf = (cells: readonly (string | number | null | undefined)[]): string =>
-  csvLine(
-    cells.map((cell) => markAsText(String(cell ?? ''))),
-    'always',
-  );
 
 const progressOf = (count: number, total: number | undefined, onCancel: () => void) => (
   <span className="undo-toast">
@@ -70,12 +64,12 @@ export const exportCsv = async <Row,>(request: CsvExport<Row>): Promise<void> =>
     withBorder: true,
   });
   // Excel needs the byte order mark to read the file as UTF-8.
-  const parts = [new Blob([`\ufeff${lineOf(Object.keys(columns))}`])];
+  const parts = [new Blob([`\ufeff${markedCsvLine(Object.keys(columns))}`])];
   const cells = Object.values(columns);
   let count = 0;
   try {
     for await (const rows of read(controller.signal)) {
-      parts.push(new Blob([rows.map((row) => lineOf(cells.map((cell) => cell(row)))).join('')]));
+      parts.push(new Blob([rows.map((row) => markedCsvLine(cells.map((cell) => cell(row)))).join('')]));
       count += rows.length;
       notifications.update({ id, message: progressOf(count, total, cancel) });
     }

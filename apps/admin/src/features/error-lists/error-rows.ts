@@ -1,13 +1,10 @@
-import type { DeadTaskGroup, Page, Queue, RecentError, RootCause } from '@spool/contracts';
+import type { DeadTaskGroup, Page, Queue, RecentError } from '@spool/contracts';
+import { errorOfGroup, type ListedError } from '../errors/error-text.js';
 
 /** One error of one queue, with its failed attempts and its dead tasks. */
-export interface ErrorRow {
+export interface ErrorRow extends ListedError {
   readonly key: string;
   readonly queue: string;
-  readonly error: RecentError['error'];
-  readonly rootCause: RootCause | undefined;
-  readonly headline: string | undefined;
-  readonly sharedText: string | undefined;
   readonly group: DeadTaskGroup | undefined;
   /** Null if none is recorded for the last day. */
   readonly attempts: number | null;
@@ -21,10 +18,7 @@ export interface ErrorRow {
 const rowOfGroup = (group: DeadTaskGroup): ErrorRow => ({
   key: `${group.queue} ${group.group}`,
   queue: group.queue,
-  error: { type: group.errorType, message: group.message },
-  rootCause: group.rootCause,
-  headline: group.headline,
-  sharedText: group.sharedText,
+  ...errorOfGroup(group, Infinity),
   group,
   attempts: null,
   dead: group.count,
@@ -62,23 +56,9 @@ export const errorRowsOf = (
       listed.reduce((sum, one) => sum + (one.queue === queue ? one.count : 0), 0);
   const rows = new Map(listed.map(rowOfGroup).map((row) => [row.key, row]));
   for (const one of recent) {
-    const { queue, error, rootCause, headline, sharedText, taskId, firstAt, lastAt } = one;
     const key = keyOf(one, listed);
-    const dead = hasAllDeadOf(queue) ? 0 : null;
-    const first = {
-      key,
-      queue,
-      error,
-      rootCause,
-      headline,
-      sharedText,
-      group: undefined,
-      attempts: null,
-      dead,
-      taskId,
-      firstAt,
-      lastAt,
-    };
+    const dead = hasAllDeadOf(one.queue) ? 0 : null;
+    const first = { ...one, key, group: undefined, attempts: null, dead };
     rows.set(key, withAttempts(rows.get(key) ?? first, one));
   }
   return [...rows.values()];

@@ -144,14 +144,8 @@ const CauseBlock = ({ error, cause }: { readonly error: ReportedError; readonly 
 export const ErrorAbove = () => <span className="faint">The error above</span>;
 
 /** An error by its root cause. A row leads with the headline, and a page also has the message and the trace. */
-export const ErrorCause = ({
-  error,
-  rootCause,
-  headline,
-  sharedText,
-  compact = false,
-  inline = false,
-}: ErrorCauseProps) => {
+export const ErrorCause = ({ compact = false, inline = false, ...listed }: ErrorCauseProps) => {
+  const { error, rootCause, headline, sharedText } = listed;
   const { type, message, stack } = error;
   const cause = useMemo(
     () => findCause({ error: { type, message, stack }, rootCause, headline, sharedText }),

@@ -21,19 +21,14 @@ import { useSelection } from '../../ui/tables/selection.js';
 import type { DlqViewProps } from './dead-search-bar.js';
 import { useDeadTaskColumns } from './dead-task-columns.js';
 import { DeadTaskFilters, useTimeFields } from './dead-task-filters.js';
-import { ErrorGroupHeader } from './error-group-header.js';
+import { ErrorGroupHeader, type FilterProps } from './error-group-header.js';
 import { ErrorGroupList } from './error-group-list.js';
 import { ExportMenu } from './export-menu.js';
 import { SelectionBar } from './selection-bar.js';
 import './dlq.css';
 
-interface MatchActionsProps {
-  readonly search: DlqSearch;
-  readonly filterIssue: string | null;
-}
-
 /** The actions on all dead tasks that match. An error has its restart and its deletion in its own header. */
-const MatchActions = ({ search, filterIssue }: MatchActionsProps) => {
+const MatchActions = ({ search, filterIssue }: FilterProps) => {
   const navigate = useNavigate();
   const disabledReason = useMissingPermission('operate') ?? filterIssue;
   const which = searchPartsOf(search).length === 0 && search.group === undefined ? 'all' : 'matching';

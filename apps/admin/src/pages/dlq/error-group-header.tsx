@@ -62,7 +62,7 @@ const StatusAction = ({ group }: GroupProps) => {
   );
 };
 
-interface FilterProps {
+export interface FilterProps {
   readonly search: DlqSearch;
   /** Why no action may use the filter; null when they may. */
   readonly filterIssue: string | null;

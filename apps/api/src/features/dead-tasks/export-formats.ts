@@ -1,11 +1,10 @@
 import {
-  csvLine,
   escapeFormulasInJson,
   type ExportColumn,
   exportColumns,
   type ExportedTask,
   type ExportFormat,
-  markAsText,
+  markedCsvLine,
   redactionMark,
 } from '@spool/contracts';
 import { RawJson, writeJson } from '../../http/json.js';
@@ -46,12 +45,6 @@ const cellsOf = (task: Exported): Record<ExportColumn, string | number | null | 
   history: escapeFormulasInJson(JSON.stringify(task.history)),
 });
 
-const csvLineOf = (cells: readonly (string | number | null | undefined)[]): string =>
-  csvLine(
-    cells.map((cell) => markAsText(String(cell ?? ''))),
-    'always',
-  );
-
 /** Formats an export file: a header, then one line per task. */
 export interface ExportWriter {
   readonly head: string;
@@ -62,10 +55,10 @@ export interface ExportWriter {
 export const exportWriters: Readonly<Record<ExportFormat, ExportWriter>> = {
   jsonl: { head: '', lineOf: (task) => `${writeJson(task)}\n` },
   csv: {
-    head: `\ufeff${csvLineOf(exportColumns)}`,
+    head: `\ufeff${markedCsvLine(exportColumns)}`,
     lineOf: (task) => {
       const cells = cellsOf(task);
-      return csvLineOf(exportColumns.map((name) => cells[name]));
+      return markedCsvLine(exportColumns.map((name) => cells[name]));
     },
   },
 };

@@ -47,8 +47,13 @@ const waitingBehind = ({ thread }: LeaseFacts): number => thread?.waiting ?? 0;
 const mostUrgentFirst = (left: LeaseFacts, right: LeaseFacts): number =>
   waitingBehind(right) - waitingBehind(left) || left.startedAtMs - right.startedAtMs;
 
+interface QueueLease {
+  readonly lease: LeaseFacts;
+  readonly queue: QueueFacts;
+}
+
 /** Leases with their queue, in the order of urgency. */
-const leasesWithQueues = ({ leases, queues }: ProblemFacts) => {
+const leasesWithQueues = ({ leases, queues }: ProblemFacts): QueueLease[] => {
   const byId = new Map(queues.map((queue) => [queue.id, queue]));
   return leases.toSorted(mostUrgentFirst).flatMap((lease) => {
     const queue = byId.get(lease.queueId);
@@ -62,22 +67,23 @@ const leasesWithQueues = ({ leases, queues }: ProblemFacts) => {
  */
 const heldLeases = (facts: ProblemFacts) => leasesWithQueues(facts).filter(({ lease }) => !lease.isOverdue);
 
+/** Makes one problem of the leases that share a key. The most urgent lease speaks for the others. */
+const oneForEach = (
+  leases: readonly QueueLease[],
+  keyOf: (one: QueueLease) => string,
+  problemOf: (first: QueueLease, all: readonly QueueLease[]) => HealthProblem,
+): HealthProblem[] =>
+  [...groupBy(leases, keyOf).values()].flatMap((all) => (all[0] === undefined ? [] : problemOf(all[0], all)));
+
 export const findSilentWorkers: Check = (facts) =>
-  [
-    ...groupBy(
-      heldLeases(facts).filter(({ lease }) => lease.isSilent),
-      ({ lease, queue: { name } }) => `${name} ${lease.workerId}`,
-    ).values(),
-  ].flatMap((ofWorker): HealthProblem[] => {
-    const [first] = ofWorker;
-    if (first === undefined) return [];
-    const { lease } = first;
-    const { name } = first.queue;
-    const waiting = sumOf(ofWorker, (one) => waitingBehind(one.lease));
-    const heardAtMs = Math.max(...ofWorker.map((one) => one.lease.heardAtMs));
-    const silentMs = facts.nowMs - heardAtMs;
-    return [
-      {
+  oneForEach(
+    heldLeases(facts).filter(({ lease }) => lease.isSilent),
+    ({ lease, queue: { name } }) => `${name} ${lease.workerId}`,
+    ({ lease, queue: { name } }, ofWorker) => {
+      const waiting = sumOf(ofWorker, (one) => waitingBehind(one.lease));
+      const heardAtMs = Math.max(...ofWorker.map((one) => one.lease.heardAtMs));
+      const silentMs = facts.nowMs - heardAtMs;
+      return {
         kind: 'silent-worker',
         severity: waiting > 0 ? 'critical' : 'warning',
         since: isoTime(heardAtMs),
@@ -88,9 +94,9 @@ export const findSilentWorkers: Check = (facts) =>
           `Worker ${lease.workerId} holds ${counted(ofWorker.length, 'task')} of ${name} and was last heard from ` +
           `${inWords(silentMs)} ago${waiting === 0 ? '' : `: ${counted(waiting, 'task waits', 'tasks wait')} for it`}.`,
         numbers: { leases: ofWorker.length, waiting, lastHeardAgeMs: silentMs },
-      },
-    ];
-  });
+      };
+    },
+  );
 
 const usualText = ({ runP95Ms }: QueueFacts): string =>
   runP95Ms === null
@@ -126,18 +132,12 @@ export const findBlockedThreads: Check = (facts) =>
   });
 
 export const findLongLeases: Check = (facts) =>
-  [
-    ...groupBy(
-      heldLeases(facts).filter(({ lease }) => !lease.isSilent && waitingBehind(lease) === 0),
-      ({ queue }) => queue.name,
-    ).values(),
-  ].flatMap((ofOne): HealthProblem[] => {
-    const [first] = ofOne;
-    if (first === undefined) return [];
-    const { lease, queue } = first;
-    const longestMs = facts.nowMs - lease.startedAtMs;
-    return [
-      {
+  oneForEach(
+    heldLeases(facts).filter(({ lease }) => !lease.isSilent && waitingBehind(lease) === 0),
+    ({ queue }) => queue.name,
+    ({ lease, queue }, ofOne) => {
+      const longestMs = facts.nowMs - lease.startedAtMs;
+      return {
         ...ofQueue(queue, {
           kind: 'long-lease',
           severity: 'warning',
@@ -152,24 +152,18 @@ export const findLongLeases: Check = (facts) =>
           },
         }),
         taskId: lease.taskId,
-      },
-    ];
-  });
+      };
+    },
+  );
 
 export const findOverdueLeases: Check = (facts) =>
-  [
-    ...groupBy(
-      leasesWithQueues(facts).filter(({ lease }) => lease.isOverdue),
-      ({ queue }) => queue.name,
-    ).values(),
-  ].flatMap((ofOne): HealthProblem[] => {
-    const [first] = ofOne;
-    if (first === undefined) return [];
-    const { lease, queue } = first;
-    const waiting = sumOf(ofOne, (one) => waitingBehind(one.lease));
-    const expiredForMs = facts.nowMs - lease.expiresAtMs;
-    return [
-      {
+  oneForEach(
+    leasesWithQueues(facts).filter(({ lease }) => lease.isOverdue),
+    ({ queue }) => queue.name,
+    ({ lease, queue }, ofOne) => {
+      const waiting = sumOf(ofOne, (one) => waitingBehind(one.lease));
+      const expiredForMs = facts.nowMs - lease.expiresAtMs;
+      return {
         ...ofQueue(queue, {
           kind: 'long-lease',
           // Only a warning, because this is normal right after a long downtime. Leases have then expired, but their
@@ -189,6 +183,6 @@ export const findOverdueLeases: Check = (facts) =>
           },
         }),
         taskId: lease.taskId,
-      },
-    ];
-  });
+      };
+    },
+  );

@@ -8,7 +8,7 @@ import { idList, idTable, rowLists, rowTable } from '../sql/key-lists.js';
 import { byIds, lockOldest } from '../sql/pruning.js';
 import { attributesFrom, attributesOfRow, type TaskAttributes } from '../tasks/task-attributes.js';
 import type { TaggedTask } from '../tasks/task-tags.js';
-import { carriedFrom, carriedInto } from '../tasks/tasks.js';
+import { carriedFrom, carriedInto, type TaskRow } from '../tasks/tasks.js';
 
 /** The death of a live task that goes to the DLQ (R6). */
 export interface TaskDeath {
@@ -36,16 +36,8 @@ export interface DeadTaskRecord extends TaskAttributes {
   readonly settledToken: string | null;
 }
 
-interface DeadTaskRow {
-  id: string;
-  queue_id: number;
-  thread_key: Buffer | null;
-  thread_id: Buffer | null;
-  type: Buffer | null;
-  max_attempts: number;
+interface DeadTaskRow extends TaskRow {
   refunded_attempts: number;
-  scheduled_at: Date;
-  enqueued_at: Date;
   payload_bytes: number;
   settled_token: string | null;
 }

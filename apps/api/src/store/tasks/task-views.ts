@@ -9,6 +9,7 @@ import { readStandingIds } from '../claim/reservations.js';
 import { hexOrNull, msOrNull, textOrNull } from '../sql/column-values.js';
 import { idValues } from '../sql/key-lists.js';
 import { attributesFrom, attributesOfRow, type TaskAttributes } from './task-attributes.js';
+import type { TaskRow } from './tasks.js';
 
 /** A task in any state, in the same shape for all three task tables. */
 export interface TaskRecord extends TaskAttributes {
@@ -57,20 +58,12 @@ export const taskTables = ['tasks', 'dead_tasks', 'finished_tasks'] as const;
 export type TaskTable = (typeof taskTables)[number];
 
 /** A row from {@link selectView}. The optional columns exist only for some of the task tables. */
-export interface TaskViewRow {
+export interface TaskViewRow extends TaskRow {
   source: TaskTable;
-  id: string;
-  queue_id: number;
   queue_name: string;
   queue_paused: number;
-  thread_key: Buffer | null;
-  thread_id: Buffer | null;
-  type: Buffer | null;
   attempt: number;
-  max_attempts: number;
   refunded_attempts: number;
-  scheduled_at: Date;
-  enqueued_at: Date;
   now: Date;
   ready_priority?: number;
   ready_at?: Date | null;

@@ -73,17 +73,21 @@ export interface TaskUpdate {
   readonly eligibleAtMs: number | null;
 }
 
-/** A row of {@link liveColumns}. */
-export interface LiveTaskRow {
+/** The columns that live, dead and finished tasks have in common. */
+export interface TaskRow {
   id: string;
   queue_id: number;
   thread_key: Buffer | null;
   thread_id: Buffer | null;
   type: Buffer | null;
-  attempt: number;
   max_attempts: number;
   scheduled_at: Date;
   enqueued_at: Date;
+}
+
+/** A row of {@link liveColumns}. */
+export interface LiveTaskRow extends TaskRow {
+  attempt: number;
   ready_at: Date | null;
   payload_bytes: number;
   awaited: number;

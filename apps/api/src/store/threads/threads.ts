@@ -247,13 +247,8 @@ export interface ThreadMember extends Member {
   readonly threadKey: string;
 }
 
-interface CurrentMemberRow {
+interface CurrentMemberRow extends Omit<MemberRow, 'id' | 'thread_key'> {
   member_id: string | null;
-  scheduled_at: Date;
-  queue_id: number;
-  attempt: number;
-  priority: number;
-  expiry: Date | null;
 }
 
 export interface MemberRow {

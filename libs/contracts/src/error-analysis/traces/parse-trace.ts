@@ -63,9 +63,3 @@ export const parseTrace = (stack: string): ParsedTrace => {
 /** The application's frames, innermost first. A wrapper has the frames that its cause leaves out. */
 export const applicationFramesOf = (chain: CauseChain): TraceFrame[] =>
   chain.flatMap(({ frames }) => frames.filter(({ isLibrary }) => !isLibrary));
-
-/** The line with the innermost frame of the outermost error; empty if it has no frame. */
-export const topFrameOf = (stack: string): string => {
-  const { lines, outermost } = parseTrace(stack);
-  return lines[outermost.frames[0]?.lines[0] ?? -1]?.trimStart() ?? '';
-};

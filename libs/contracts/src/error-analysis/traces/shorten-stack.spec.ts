@@ -1,11 +1,17 @@
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '../../limits.js';
-import { parseTrace, topFrameOf } from './parse-trace.js';
+import { parseTrace } from './parse-trace.js';
 import { shortenStack } from './shorten-stack.js';
 import { utf8Bytes } from '../../utf8.js';
 
 const mark = '[... part of the stack trace is left out ...]';
 const limit = limits.errorStackBytes;
+
+/** The line with the innermost frame of the outermost error; empty if it has no frame. */
+const topFrameOf = (stack: string): string => {
+  const { lines, outermost } = parseTrace(stack);
+  return lines[outermost.frames[0]?.lines[0] ?? -1]?.trimStart() ?? '';
+};
 const lines = (lineOf: (index: number) => string) =>
   Array.from({ length: 2_000 }, (_, index) => lineOf(index)).join('\n');
 const java = (message: string) =>
