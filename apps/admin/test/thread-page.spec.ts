@@ -165,6 +165,8 @@ describe('a thread', () => {
     const page = await stage.open(pathOf('past'));
 
     await expectCount(page.locator('.timeline-pause'), 2);
+    // The bars appear a frame after the pauses, when the timeline knows its width.
+    await expectCount(page.locator('.run-bar-label'), 3);
     expect(await page.locator('.run-bar-label').allTextContents()).toEqual([
       'create-order',
       'charge-card',
