@@ -32,12 +32,14 @@ it('adds the messages to the JSON of an error, and changes nothing else', () => 
   expect(JSON.stringify(error)).toBe('{"code":"QUOTA"}');
 });
 
-it('lists a cause that is no error, without a row', () => {
+it('lists only the text of a cause that is no error, because a logger could not redact its data', () => {
   const row = new (class User {
     password = 'hunter2';
   })();
-  const error = new AggregateError(['gone', row], 'Failed.', { cause: { code: '23505' } });
-  expect(JSON.parse(JSON.stringify(printableError(error))).causes).toEqual(['{"code":"23505"}', 'gone']);
+  const error = new AggregateError(['gone', row, { ...row }, null], 'Failed.', {
+    cause: { message: 'Taken.', ...row },
+  });
+  expect(JSON.parse(JSON.stringify(printableError(error))).causes).toEqual(['Taken.', 'gone']);
 });
 
 it('lists at most ten causes, also of a cycle', () => {

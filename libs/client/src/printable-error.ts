@@ -8,25 +8,23 @@ import {
   memberOf,
   messageOf,
   typeOf,
-  withoutRows,
 } from './worker/error-text.js';
 
 const maxCauses = 10;
 
-/** The causes of an error, such as "Error: connect ECONNREFUSED" behind "fetch failed". */
+/** The messages of an error's causes, such as "Error: connect ECONNREFUSED" behind "fetch failed". */
 const causesOf = (error: Error): string[] => {
   const all = new Set<unknown>([error]);
   // The loop also visits the causes that it adds.
   for (const one of all)
-    for (const next of [causeOf(one), ...itemsOf(isError(one) && memberOf(one, 'errors'))]) {
-      const cause = all.size <= maxCauses ? withoutRows(next) : undefined;
-      if (cause !== undefined && cause !== null) all.add(cause);
-    }
-  return [...all]
-    .slice(1)
-    .map((cause) =>
-      isError(cause) ? `${typeOf(cause)}: ${messageOf(memberOf(cause, 'message'))}` : messageOf(cause),
-    );
+    for (const next of [causeOf(one), ...itemsOf(isError(one) && memberOf(one, 'errors'))])
+      if (all.size <= maxCauses && next !== undefined) all.add(next);
+  return [...all].slice(1).flatMap((cause) => {
+    const message = memberOf(cause, 'message') ?? cause;
+    // Data stays out, because a logger cannot redact a field inside a text.
+    if (typeof message !== 'string') return [];
+    return isError(cause) ? `${typeOf(cause)}: ${messageOf(message)}` : messageOf(message);
+  });
 };
 
 /** A native error of the same class, because loggers ask for both. The original must not change: listeners get it too. */

@@ -1,6 +1,7 @@
 // @slow It installs ORMs and validators.
 // @installs tools/testing/third-party
 import { once } from 'node:events';
+import { createServer as createHttpServer, get } from 'node:http';
 import { createRequire } from 'node:module';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, it } from '@jest/globals';
@@ -8,7 +9,8 @@ import { errorHeadline } from '@spool/contracts';
 import { failureOf } from '../src/worker/errors.js';
 
 const require = createRequire(new URL('../../../tools/testing/third-party/', import.meta.url));
-const [sequelize, mongoose, validator, joi, yup] = [
+const [axios, sequelize, mongoose, validator, joi, yup] = [
+  'axios',
   'sequelize',
   'mongoose',
   'class-validator',
@@ -85,3 +87,41 @@ it.each<[string, () => Promise<unknown>, string]>([
   },
   30_000,
 );
+
+it('names the path to a nested finding of class-validator', async () => {
+  const { error } = failureOf(await validator.validate(new Order()));
+  expect(error.message).toMatch(/"property":"user".*"property":"email"/);
+});
+
+it('keeps the reason of an application’s own class', () => {
+  const refusal = new (class Refusal {
+    errorCode = 'E42';
+    errorMessage = 'The card has expired.';
+    user = row;
+  })();
+  const { error } = failureOf(new Error('The charge failed.', { cause: refusal }));
+  expect(error.stack).toContain('Caused by: {"errorMessage":"The card has expired.","errorCode":"E42"}');
+});
+
+it('stores a response of axios without the body and the query of its request', async () => {
+  const server = createHttpServer((_, reply) => reply.writeHead(403).end('Unknown client.'));
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/token`;
+  const response = await axios
+    .post(url, new URLSearchParams(row), { params: row, validateStatus: null, proxy: false })
+    .finally(() => server.close());
+  for (const thrown of [response, new Error('The sync failed.', { cause: response })]) {
+    const stored = JSON.stringify(failureOf(thrown).error);
+    expect(stored).toContain('Unknown client.');
+    expect(stored).not.toContain(row.password);
+  }
+});
+
+it('stores only the status of a response of Node', async () => {
+  const server = createHttpServer((_, reply) => reply.writeHead(403, { 'set-cookie': row.password }).end());
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const { port } = server.address() as AddressInfo;
+  const [response] = await once(get(`http://127.0.0.1:${port}/?key=${row.password}`), 'response');
+  server.close();
+  expect(failureOf(response.resume()).error.message).toBe('{"statusCode":403}');
+});

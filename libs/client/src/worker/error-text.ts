@@ -57,7 +57,10 @@ const isInstance = (value: unknown): value is object => {
 /** The items of a list; none for any other value. */
 export const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
-const reasonFields = ['message', 'msg', 'errmsg', 'reason', 'detail', '_tag', 'code', 'status', 'statusCode'];
+/** A validator's finding may name the refused field nowhere else. */
+const placeFields = ['property', 'field'];
+const textFields = ['message', 'errorMessage', 'msg', 'errmsg', 'reason', 'detail', 'defect'];
+const reasonFields = [...placeFields, ...textFields, '_tag', 'code', 'errorCode', 'status', 'statusCode'];
 /** The fields that hold a nested failure, as in a result of neverthrow or Effect, or a validator's findings. */
 const findingFields = ['error', 'cause', 'failure', 'left', 'reasons', 'errors', 'issues', 'children'];
 
@@ -78,10 +81,8 @@ const reasonsIn = (found: unknown, depth: number): unknown => {
 const reasonsOf = (instance: object, depth = 0): object | undefined => {
   const constraints = memberOf(instance, 'constraints');
   const texts = Object.entries(isRecord(constraints) ? constraints : {}).filter(([, text]) => isText(text));
-  // A class-validator finding names its field only in `property`.
-  const names = texts.length === 0 ? reasonFields : ['property', ...reasonFields];
   const reasons = [
-    ...names
+    ...reasonFields
       .map((name) => [name, memberOf(instance, name)] as const)
       .filter(
         ([name, value]) =>
@@ -139,6 +140,8 @@ const jsonWithoutSecrets = (data: unknown): string | undefined => {
     const reduced = original === data ? original : withoutRows(original);
     const value = Object.is(reduced, original) ? json : (reduced ?? (Array.isArray(original) ? [] : {}));
     if (isRowOfError(this, key, value)) return undefined;
+    // A response of axios has the body and the query of its request in `config`.
+    if (key === 'config' && 'request' in this && isRecord(value) && isCall(value)) return undefined;
     const isInside = isInCall.get(this) === true || isCall(this);
     // Many APIs explain a refusal in `header`. Superagent keeps its own beside `req`.
     const isOfCall =
@@ -158,6 +161,8 @@ export const textOf = (thrown: unknown): string => {
     const reduced = withoutRows(thrown);
     const isExplained =
       Array.isArray(thrown) ||
+      // A response of Node, as got returns it, also holds its cookies and the query of its request.
+      (isInstance(thrown) && 'rawHeaders' in thrown) ||
       ['message', 'reason', 'constraints', 'children', 'errors', 'issues'].some((name) =>
         memberOf(reduced, name),
       );
