@@ -122,6 +122,15 @@ export const chooseProbe = <Task extends { readonly id: string }>(
 ): Task | undefined =>
   ready.toSorted((left, right) => probedIds.indexOf(left.id) - probedIds.indexOf(right.id))[0];
 
+/**
+ * Whether a task may take the turn of its key (B2). Otherwise the only task of a small key would be a probe in every
+ * round, and an outage would use up its attempts or leave it with the longest backoff.
+ */
+export const mayTakeTurn = (
+  breaker: OpenBreaker,
+  { id, attempt, maxAttempts }: Readonly<{ id: string; attempt: number; maxAttempts: number }>,
+): boolean => attempt === 0 || (!wasProbed(breaker, id) && attempt + 1 < maxAttempts);
+
 const rampSteps = 10;
 
 /**

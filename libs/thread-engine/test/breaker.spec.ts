@@ -8,6 +8,8 @@ import {
   closeBreaker,
   decideBreaker,
   type EndedAttempt,
+  keysToPass,
+  mayTakeTurn,
   newBreaker,
   openBreaker,
   type OpenBreaker,
@@ -160,6 +162,23 @@ describe('A breaker', () => {
       { state: 'open', sinceMs: 0, probedAtMs: 0, reason: null },
     );
     expect([after.round, after.probedPriority]).toEqual([round, priority]);
+  });
+
+  it.each([
+    [undefined, []],
+    [{ keys: ['a'], turns: 2 }, ['a']],
+    [{ keys: ['a'], turns: 3 }, []],
+  ])('B2: passes over the keys of a round for three turns: %j', (round, keys) => {
+    expect(keysToPass({ ...open, round })).toEqual(keys);
+  });
+
+  it.each([
+    ['a released probe', { id: '1', attempt: 0, maxAttempts: 1 }, true],
+    ['a failed probe', { id: '1', attempt: 1, maxAttempts: 5 }, false],
+    ['another failed task', { id: '2', attempt: 3, maxAttempts: 5 }, true],
+    ['a last attempt', { id: '2', attempt: 4, maxAttempts: 5 }, false],
+  ])('B2: decides whether %s may take the turn of its key', (_, task, mayTake) => {
+    expect(mayTakeTurn({ ...open, probedIds: ['1'] }, task)).toBe(mayTake);
   });
 
   it('B6: keeps its times when a command is repeated', () => {

@@ -169,6 +169,29 @@ describe('A breaker', () => {
       expect(await keysOfProbes(queue, 4)).toEqual(['a', null, 'a', null]);
     });
 
+    it.each([true, false])(
+      'but spends no outage on a small key, with refundAttempts: %s',
+      async (refundAttempts) => {
+        const breaker = { probeEveryMs: hourMs, refundAttempts };
+        const queue = await makeWith([...backlogOf('large'), { limitKey: 'small' }], { breaker });
+        await command(queue, 'open');
+        const keys = [];
+        for (let probes = 0; probes < 12; probes += 1) {
+          await makeProbeDue(queue);
+          const probe = await here.takeOne(queue);
+          keys.push(probe.limitKey);
+          await here.fail([probe], outage);
+        }
+        expect(keys.filter((key) => key === 'small')).toHaveLength(1);
+      },
+    );
+
+    it('also a key whose tasks failed before the breaker opened', async () => {
+      const queue = await makeWith([{ limitKey: 'c' }, ...backlogOf('a')]);
+      await here.fail([await here.takeOne(queue)], outage);
+      expect(await keysOfProbes(queue, 2)).toEqual(['a', 'c']);
+    });
+
     it('if one key has tasks of every priority', async () => {
       const everywhere = backlogOf('a').map((task, index) => ({ priority: index % 10, ...task }));
       expect(await keysOfProbes(await makeWith([...everywhere, { limitKey: 'c' }]), 2)).toEqual(['a', 'c']);
