@@ -24,6 +24,8 @@ export default {
     enableFindRelatedTests: false,
     config: {
       ...unit,
+      // The mutants are in `.data`, which the repository's own configuration ignores.
+      modulePathIgnorePatterns: [],
       testEnvironment: fileURLToPath(
         new URL('../../tools/testing/jest/bail-environment.mjs', import.meta.url),
       ),
