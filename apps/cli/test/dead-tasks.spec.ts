@@ -57,10 +57,10 @@ describe('The command line: the DLQ and operations', () => {
   it('names a group of several reasons by what its tasks share', async () => {
     const queue = await tasks.makeQueue();
     await makeMixedGroup(tasks, queue, 2);
-    const line = `Exception 403 Forbidden (one task: 403 · ${rareReason})`;
+    const line = `Exception 403 Forbidden (for example: 403 · ${rareReason})`;
     expect((await cli.run(['dead', 'groups', '-q', queue])).stdout).toContain(line);
     expect((await cli.run(['queues', 'show', queue])).stdout).toContain(line);
-    expect((await cli.run(['dead', 'list', '-q', queue])).stdout).not.toContain('one task');
+    expect((await cli.run(['dead', 'list', '-q', queue])).stdout).not.toContain('for example');
   });
 
   it('restarts by ids, and prints each result', async () => {

@@ -288,7 +288,7 @@ export const operation = z.object({
     ),
   firstError: rootCause
     .pick({ type: true, message: true })
-    .extend({ headline, sharedText })
+    .extend({ headline })
     .optional()
     .describe(
       'Only in a list, for `restart` and `retry`: the root cause of the first task, while that task is kept.',

@@ -4,11 +4,11 @@ import { CopyText } from '../../ui/buttons/buttons.js';
 import type { Column } from '../../ui/tables/columns.js';
 import { IsolatedText, UntrustedBlock } from '../../ui/text/text.js';
 import {
+  namesOfError,
   shownHeadline,
   shortTypeOf,
   type ListedError,
   type ReportedError,
-  withSharedText,
 } from './error-text.js';
 import { StackTrace } from './stack-trace.js';
 import './error-cause.css';
@@ -44,16 +44,11 @@ const functionsOf = (cause: Cause): string =>
 /** An error for a row: why it happened, and then more quietly its class and its function. */
 const CauseLines = ({ cause }: { readonly cause: Cause }) => {
   const type = shortTypeOf(cause.type ?? '');
-  const headline = (cause.sharedText ?? cause.headline) || type;
+  const [headline = '', ...more] = namesOfError(cause.headline || type, cause.sharedText);
   const where = functionsOf(cause) || (cause.place ?? '');
-  const sample = cause.sharedText === undefined ? '' : `One task: ${cause.headline}`;
   const place = [headline === type ? '' : type, where && `in ${where}`].filter(Boolean).join(' ');
-  const origin = [sample, place].filter(Boolean).join(' · ');
-  const title = [
-    ...new Set([withSharedText(cause.headline || type, cause.sharedText), errorSummary(cause.message)]),
-  ]
-    .join('\n')
-    .trim();
+  const origin = [...more, place].filter(Boolean).join(' · ');
+  const title = [...new Set([headline, ...more, errorSummary(cause.message)])].join('\n').trim();
   return (
     <>
       <IsolatedText className="error-headline" title={title} text={headline} />{' '}
@@ -87,7 +82,7 @@ const CauseDetails = ({ cause, where }: { readonly cause: Cause; readonly where:
       )}{' '}
       {cause.sharedText !== undefined && (
         <p>
-          <IsolatedText text={`One task: ${cause.headline}`} />
+          <IsolatedText text={`For example: ${cause.headline}`} />
         </p>
       )}
       <IsolatedText className="error-cause-message" title={message} text={message} />

@@ -1,5 +1,11 @@
 /** The words by which a list names an error. */
-import { errorHeadline, type OperationGroup, type RootCause, withoutPackage } from '@spool/contracts';
+import {
+  errorHeadline,
+  type HeadlineSample,
+  type OperationGroup,
+  type RootCause,
+  withoutPackage,
+} from '@spool/contracts';
 
 export interface ReportedError {
   readonly type: string | null;
@@ -20,17 +26,28 @@ export interface ListedError {
 
 type Group = Pick<OperationGroup, 'errorType' | 'message' | 'rootCause' | 'headline' | 'sharedText'>;
 
-/** The error that stands for `tasks` tasks. A single task shares its reason with no other. */
-export const errorOfGroup = (group: Group | ListedError, tasks: number): ListedError => ({
+/** The error that stands for `tasks` tasks. It needs no shared text if all of them are known to have its headline. */
+export const errorOfGroup = (
+  group: (Group | ListedError) & { readonly headlineSample?: HeadlineSample | undefined },
+  tasks: number,
+): ListedError => ({
   error: 'error' in group ? group.error : { type: group.errorType, message: group.message ?? '' },
   rootCause: group.rootCause,
   headline: group.headline,
-  sharedText: tasks === 1 ? undefined : group.sharedText,
+  sharedText: tasks === (group.headlineSample?.headlines[0]?.count ?? 1) ? undefined : group.sharedText,
 });
 
-/** A headline as plain text, behind what the tasks share if their reasons may differ. */
-export const withSharedText = (headline: string, sharedText: string | undefined): string =>
-  sharedText === undefined ? headline : `${sharedText} (one task: ${headline})`;
+const leadingCharacters = 24;
+
+/**
+ * The texts that name an error. If its tasks may have different reasons, a shared text such as "403 Forbidden" leads,
+ * and the headline is an example. A command line follows the example, because it would push the example out of view.
+ */
+export const namesOfError = (headline: string, sharedText: string | undefined): readonly string[] => {
+  if (sharedText === undefined) return [headline];
+  const example = `For example: ${headline}`;
+  return sharedText.length > leadingCharacters ? [example, sharedText] : [sharedText, example];
+};
 
 /** The headline of an error. The service leaves out one that only repeats the message, and older replicas send none. */
 export const shownHeadline = ({ error, rootCause, headline }: ListedError): string =>
@@ -46,7 +63,7 @@ export const shortTypeOf = (type: string): string => withoutPackage(type).replac
 /** An error as plain text. The class follows the headline, because a message such as `'amount'` says little alone. */
 export const errorLine = (listed: ListedError): string =>
   [
-    withSharedText(shownHeadline(listed), listed.sharedText),
+    ...namesOfError(shownHeadline(listed), listed.sharedText),
     shortTypeOf((listed.rootCause ?? listed.error).type ?? ''),
   ]
     .filter((part) => part !== '')

@@ -1,6 +1,6 @@
 import { lastErrorWords, type HealthProblem, type HealthProblemKind, withoutPackage } from '@spool/contracts';
 import { formatCount, formatCounted, formatDuration } from '../../ui/format.js';
-import { shortTypeOf, withSharedText } from '../errors/error-text.js';
+import { namesOfError, shortTypeOf } from '../errors/error-text.js';
 
 /** What is wrong in a few words, and its most telling facts. Together they have one figure. */
 type Headline = readonly [title: string, facts: string];
@@ -15,7 +15,7 @@ const errorOf = ({ headline, sharedText, message, numbers }: HealthProblem): str
   if (headline === undefined)
     return withoutPackage(message.split(lastErrorWords).slice(1).join(lastErrorWords));
   const isOfOneTask = Math.max(numbers['deadTasks'] ?? 0, numbers['recentDeaths'] ?? 0) === 1;
-  return withSharedText(headline, isOfOneTask ? undefined : sharedText);
+  return namesOfError(headline, isOfOneTask ? undefined : sharedText).join(' · ');
 };
 
 const atLeast = ({ isAtLeast }: HealthProblem): string => (isAtLeast === true ? 'at least ' : '');

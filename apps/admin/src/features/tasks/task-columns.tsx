@@ -31,7 +31,7 @@ export const typeColumn = typeColumnOf<TaskSummary>(({ type }) => type, { showsO
 /** The attempts that a task has used. */
 export const attemptColumn: Column<TaskSummary> = {
   name: 'Attempt',
-  width: 64,
+  width: 76,
   align: 'end',
   showsOnPhone: false,
   cell: ({ attempt, maxAttempts }) => `${attempt} of ${maxAttempts}`,

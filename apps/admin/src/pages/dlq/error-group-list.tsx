@@ -10,7 +10,7 @@ import { LiveTable } from '../../features/reads/live-table.js';
 import { FilterIssues } from '../../features/reads/query-result.js';
 import { emptyListOf, searchIssuesOf } from '../../features/search/search-text.js';
 import { formatCount } from '../../ui/format.js';
-import { actionsColumn, ageColumn, countColumn, type Column } from '../../ui/tables/columns.js';
+import { actionsColumn, ageColumn, ageWidth, countColumn, type Column } from '../../ui/tables/columns.js';
 import { useSelection } from '../../ui/tables/selection.js';
 import { RelativeTime } from '../../ui/time/time.js';
 import { DeadSearchBar, type DlqViewProps } from './dead-search-bar.js';
@@ -53,6 +53,7 @@ const groupColumns: readonly Column<DeadTaskGroup>[] = [
   countColumn('Threads', ({ threads }) => threads, { width: 68, showsOnPhone: false }),
   ageColumn('Last seen', ({ lastSeenAt }) => lastSeenAt, {
     width: 94,
+    phoneWidth: ageWidth,
     cell: ({ firstSeenAt, lastSeenAt }) => (
       <>
         <RelativeTime at={lastSeenAt} isRough />

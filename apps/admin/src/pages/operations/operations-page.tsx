@@ -3,7 +3,6 @@ import { getRouteApi } from '@tanstack/react-router';
 import { useOperations } from '../../api/operations.js';
 import { QueueName } from '../../features/addresses/queue-name.js';
 import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
-import { errorOfGroup } from '../../features/errors/error-text.js';
 import { doneWord } from '../../features/operations/operation-text.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { formatCount } from '../../ui/format.js';
@@ -51,11 +50,11 @@ const columns: readonly Column<Operation>[] = [
       ),
   }),
   errorColumnOf(
-    ({ firstError, total }) =>
+    ({ firstError }) =>
       firstError === undefined ? (
         <Dash />
       ) : (
-        <ErrorCause inline {...errorOfGroup({ error: firstError, ...firstError }, total)} />
+        <ErrorCause inline error={firstError} headline={firstError.headline} />
       ),
     { name: 'First error', wishedWidth: 320, showsOnPhone: false },
   ),

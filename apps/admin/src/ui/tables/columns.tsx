@@ -24,6 +24,8 @@ export interface Column<Row> {
   /** The room for what a cell shows before its id. */
   readonly widthBeforeId?: number;
   readonly align?: 'end';
+  /** The width on a phone, if a phone hides a part of the cells. */
+  readonly phoneWidth?: number;
   /** Whether the column is shown in a table as narrow as a phone; true by default. */
   readonly showsOnPhone?: boolean;
   /** Whether the column is shown in a narrow table, such as beside a panel; as on a phone by default. */
@@ -38,7 +40,7 @@ export interface Column<Row> {
 /** Fits the longest relative time, `23 h 59 min ago`, in one line. */
 const timeWidth = 114;
 /** Fits `59 min ago`. */
-const ageWidth = 84;
+export const ageWidth = 84;
 const countWidth = 84;
 
 /** A column of relative times. */

@@ -88,8 +88,8 @@ export const gridVariables = <Row>(
   columns: readonly Column<Row>[],
   { rows, nameWidths, hasSelection }: GridContent<Row>,
 ) => {
-  const trackOf = (column: Column<Row>): Track => ({
-    width: column.width ?? null,
+  const trackOf = (column: Column<Row>, isPhone: boolean): Track => ({
+    width: (isPhone ? column.phoneWidth : null) ?? column.width ?? null,
     idsWidth: idsWidthOf(column, rows),
     wishedWidth: Math.max(nameWidths[column.name] ?? 0, column.wishedWidth ?? 0) || textWidth,
     share:
@@ -99,7 +99,11 @@ export const gridVariables = <Row>(
     hasButtons: column.isHeaderHidden === true,
   });
   const template = (shown: readonly Column<Row>[], isPhone: boolean): string =>
-    templateOf(shown.map(trackOf), hasSelection ? [checkboxWidth] : [], isPhone);
+    templateOf(
+      shown.map((column) => trackOf(column, isPhone)),
+      hasSelection ? [checkboxWidth] : [],
+      isPhone,
+    );
   const onPhone = columns.filter(isOnPhone);
   return {
     '--grid-wide': template(columns, false),

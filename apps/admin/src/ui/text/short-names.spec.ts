@@ -27,7 +27,8 @@ describe('a type', () => {
     ['Acme.Payments.CardPaymentNotAuthorized', 20, '…Card…NotAuthorized'],
     ['mail.tasks.do_not_send_payment_reminder', 22, '…do_not_send…reminder'],
     ['jobs.SyncS3BucketToArchiveStorageJob', 31, '…Sync…ToArchiveStorageJob'],
-    ['Shipping::WithdrawCustomsDeclarationRequest', 8, '…With…'],
+    ['Shipping::WithdrawCustomsDeclarationRequest', 8, '…Withdr…'],
+    ['billing.MonthlyStatementRequested', 14, '…Monthly…'],
   ])('keeps its step: %s in %i characters', (type, most, expected) => {
     expect(cut([type], most, true)).toEqual([expected]);
   });

@@ -78,6 +78,7 @@ const orderOfType = (segments: readonly Piece[]): Piece[] => {
     ...segments.slice(end),
     ...inner(words.slice(0, endingsAt(words))),
     ...words.slice(endingsAt(words)).toReversed(),
+    ...words.slice(1, endingsAt(words)).slice(-1),
   ];
 };
 

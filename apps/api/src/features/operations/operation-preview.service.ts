@@ -75,12 +75,13 @@ export class OperationPreviewService {
         actionTraits[action].subject === 'enqueued task'
           ? withReturning(counted, await countWithReturning(sql, await resolveFilter(sql, searched, caller)))
           : counted;
+      const hasExcluded = counted.some(({ excluded }) => excluded > 0);
       const totals = {
         action,
         takenAt: isoTime(nowMs),
         ...toTotals(action, await withFinalTasks(sql, possible, finalTasks)),
         mayReturn: sumOf(possible, 'count') - selected || undefined,
-        pendingIn: counted.some(({ excluded }) => excluded > 0)
+        pendingIn: hasExcluded
           ? await hidePending(sql, await findOtherOperations(sql, selection), caller)
           : undefined,
         earlierDead: page.after === null ? await findEarlierDead(sql, selection, selected) : undefined,
@@ -102,6 +103,8 @@ export class OperationPreviewService {
         ...totals,
         threadCount: hasEveryThread ? items.length : await countThreadsTouched(sql, selection),
         ...(mayRead(caller) ? await readSomeErrors(sql, selection) : {}),
+        // The sample would also count the tasks that the operation leaves out.
+        ...(hasExcluded && { headlineSample: undefined }),
         groups: page.after === null ? await previewGroups(sql, selection, caller) : undefined,
         lookedBackTo,
         threads: { items: threads, nextCursor },

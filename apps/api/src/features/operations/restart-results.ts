@@ -111,8 +111,7 @@ export const withFirstErrors = async (sql: Sql, operations: readonly Operation[]
     const error = errors.get(taskIds.get(operation.id) ?? '');
     if (error === undefined) return operation;
     const { type, message } = error.rootCause ?? error;
-    const { headline, sharedText } = error;
-    return { ...operation, firstError: { type, message: listedMessage(message), headline, sharedText } };
+    return { ...operation, firstError: { type, message: listedMessage(message), headline: error.headline } };
   });
 };
 

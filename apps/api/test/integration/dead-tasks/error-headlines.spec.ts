@@ -216,6 +216,18 @@ describe('An error group whose reason lies outside the text that formed it', () 
     expect([tasks, headlines.map(({ count }) => count)]).toEqual([100, [94, 2, 1, 1]]);
   });
 
+  it('has no sample in a preview that leaves out the tasks of another operation', async () => {
+    const queue = await here.makeQueue();
+    await makeMixedGroup(here, queue, 3);
+    await makeDead(here, queue, [{}], { error: googleError('No sender') });
+    const operations = new OperationCalls(spool.call);
+    const { id } = await operations.create({ action: 'restart', filter: { queue }, first: 3, canaryPerGroup: 1 });
+    await operations.until(id, 'at its canary', ({ done }) => done === 1);
+    const previewed = await preview(queue);
+    expect(previewed.total).toBe(2);
+    expect(previewed.headlineSample).toBeUndefined();
+  });
+
   it('shows neither to a caller who may not read the messages', async () => {
     const queue = await here.makeQueue();
     await makeMixedGroup(here, queue, 2);

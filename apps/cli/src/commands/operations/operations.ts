@@ -23,13 +23,13 @@ import { withContext, type CommandContext } from '../../context.js';
 import { CommandError, endedEarly, exitCodes, usageError } from '../../errors.js';
 import {
   formatCounted,
+  formatError,
   formatTime,
   ProgressBar,
   truncate,
   type Column,
   type ConfirmOptions,
 } from '../../terminal.js';
-import { formatGroupCause } from '../tasks/error-names.js';
 import {
   describeCause,
   describePause,
@@ -64,8 +64,9 @@ const operationColumns: readonly Column<Operation>[] = [
   { title: 'QUEUES', value: ({ queues }) => truncate(queues.join(','), textColumns) },
   {
     title: 'FIRST ERROR',
-    value: ({ firstError, total }) =>
-      firstError && truncate(formatGroupCause(firstError, firstError, total), textColumns),
+    value: ({ firstError }) =>
+      firstError &&
+      truncate(formatError(firstError.type, firstError.headline ?? firstError.message), textColumns),
   },
   { title: 'CREATED', value: ({ createdAt }) => formatTime(createdAt) },
   { title: 'BY', value: ({ createdBy }) => createdBy },

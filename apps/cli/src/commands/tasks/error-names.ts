@@ -31,7 +31,7 @@ export const formatGroupCause = (
 ): string =>
   sharedText === undefined || tasks === 1
     ? formatError(type, headline ?? message)
-    : `${formatError(type, sharedText)} (one task: ${headline ?? message})`;
+    : `${formatError(type, sharedText)} (for example: ${headline ?? message})`;
 
 export const formatAttemptError = (attempt: TaskAttempt): string | undefined =>
   attempt.error && formatCause(causeOfAttempt(attempt), errorHeadline(attempt.error) || undefined);
