@@ -36,8 +36,8 @@ it('lists only the text of a cause that is no error, because a logger could not 
   const row = new (class User {
     password = 'hunter2';
   })();
-  const error = new AggregateError(['gone', row, { ...row }, null], 'Failed.', {
-    cause: { message: 'Taken.', ...row },
+  const error = new AggregateError(['gone', row, { password: row.password }, null], 'Failed.', {
+    cause: { message: 'Taken.', password: row.password },
   });
   expect(JSON.parse(JSON.stringify(printableError(error))).causes).toEqual(['Taken.', 'gone']);
 });

@@ -221,10 +221,15 @@ describe('An error group whose reason lies outside the text that formed it', () 
     await makeMixedGroup(here, queue, 3);
     await makeDead(here, queue, [{}], { error: googleError('No sender') });
     const operations = new OperationCalls(spool.call);
-    const { id } = await operations.create({ action: 'restart', filter: { queue }, first: 3, canaryPerGroup: 1 });
+    const { id } = await operations.create({
+      action: 'restart',
+      filter: { queue },
+      first: 3,
+      canaryPerGroup: 1,
+    });
     await operations.until(id, 'at its canary', ({ done }) => done === 1);
     const previewed = await preview(queue);
-    expect(previewed.total).toBe(2);
+    expect(previewed.eligible).toBe(2);
     expect(previewed.headlineSample).toBeUndefined();
   });
 

@@ -214,7 +214,7 @@ describe('A deletion during another change', () => {
     // A keepalive locks a lease that is free, which the deletion needs. So it must find the lease locked.
     const outside = await holdOpen(spool, 'SELECT token FROM leases WHERE task_id = ? FOR UPDATE', [id]);
     if (state !== 'running') await outside.end();
-    const { rows } = PipelinedSession.prototype;
+    const rows = Reflect.get(PipelinedSession.prototype, 'rows');
     const reads = jest.spyOn(PipelinedSession.prototype, 'rows');
     reads.mockImplementation(async function (text, parameters) {
       if (text.startsWith('SELECT a.task_id, a.attempt, a.token')) {
