@@ -1,6 +1,6 @@
 import { Input, SimpleGrid, Textarea, TextInput } from '@mantine/core';
 import { SpoolProblem } from '@spool/client';
-import { hiddenValue, type Queue } from '@spool/contracts';
+import { hiddenValue } from '@spool/contracts';
 import { useState } from 'react';
 import { useWatch, type UseFormRegisterReturn } from 'react-hook-form';
 import { useConfigurePush } from '../../api/push.js';
@@ -10,7 +10,7 @@ import { CopyText } from '../../ui/buttons/buttons.js';
 import { afterSave } from '../../ui/forms/unsaved-edits.js';
 import { SidePanel } from '../../ui/page/page.js';
 import { fieldErrorOf, newPushForm, newSigningSecret, pushForm, pushValuesOf } from './push-form-values.js';
-import { describeRefusal } from './queue-form.js';
+import { describeRefusal, type QueuePanelProps } from './queue-form.js';
 
 const fieldErrorsOf = (error: Error | null) =>
   error instanceof SpoolProblem ? error.errors.map(fieldErrorOf) : [];
@@ -41,13 +41,8 @@ const SecretField = ({ isNew, value, field }: SecretFieldProps) => (
   </div>
 );
 
-interface PushPanelProps {
-  readonly queue: Queue;
-  readonly onClose: () => void;
-}
-
 /** Sets or changes the push of a queue; refused when the queue was changed since the panel was opened. */
-export const PushPanel = ({ queue, onClose }: PushPanelProps) => {
+export const PushPanel = ({ queue, onClose }: QueuePanelProps) => {
   const [{ name, version, push }] = useState(queue);
   const isNew = push === null;
   const [values] = useState(() => ({ ...pushValuesOf(push), secret: isNew ? newSigningSecret() : '' }));

@@ -39,13 +39,13 @@ const LimitsForecast = ({ queue }: { readonly queue: string }) => {
   return formState.dirtyFields.limits && limits && <Forecast request={{ action: 'limits', queue, limits }} />;
 };
 
-interface ConfigurePanelProps {
+export interface QueuePanelProps {
   readonly queue: Queue;
   readonly onClose: () => void;
 }
 
 /** Changes a queue's configuration; refused when it was changed since the panel was opened. */
-export const ConfigurePanel = ({ queue, onClose }: ConfigurePanelProps) => {
+export const ConfigurePanel = ({ queue, onClose }: QueuePanelProps) => {
   const { name, version } = queue;
   const stored = settingsOfQueue(queue);
   const fields = formValuesOf(stored);

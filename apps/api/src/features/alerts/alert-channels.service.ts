@@ -9,7 +9,7 @@ import {
   limits,
 } from '@spool/contracts';
 import { type Config, CONFIG, serviceUrl } from '../../config/config.js';
-import { newSigningSecret, rotated } from '../../outbound/signature.js';
+import { newSigningSecret, rotated, toSecretResponse } from '../../outbound/signature.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type AuditContext, type Caller, requireEveryQueue } from '../../shared/caller.js';
@@ -32,7 +32,6 @@ import {
   urlOf,
 } from '../../store/alerts/alert-channels.js';
 import { recordAudit } from '../../store/access/audit-log.js';
-import type { SigningSecrets } from '../../store/encryption/secret-columns.js';
 import { ifReadable, openChannel } from './channel-secrets.js';
 import { testMessageOf } from './message.js';
 import { AlertSender } from './sender.js';
@@ -60,11 +59,6 @@ const webhook = (channel: ChannelRecord): ChannelRecord => {
     `Only a webhook signs its messages, and "${channel.name}" is not a webhook.`,
   );
 };
-
-const toSecretResponse = ({ secret, previous }: SigningSecrets): AlertChannelSecret => ({
-  secret,
-  previousUntil: isoTimeOrNull(previous?.untilMs ?? null),
-});
 
 const withKeptUrl = (stored: ChannelRecord | null, { type }: AlertChannelConfiguration): ChannelRecord => {
   if (stored?.settings.type === type) return stored;

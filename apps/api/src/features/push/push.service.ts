@@ -8,7 +8,7 @@ import {
   type PushTest,
 } from '@spool/contracts';
 import { AddressGuard } from '../../outbound/address-guard.js';
-import { newSigningSecret, rotated } from '../../outbound/signature.js';
+import { newSigningSecret, rotated, toSecretResponse } from '../../outbound/signature.js';
 import { Notifier } from '../../core/transaction/notifier.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -16,11 +16,10 @@ import { RawJson } from '../../http/json.js';
 import { type AuditContext, coversEveryQueue } from '../../shared/caller.js';
 import { Keyring } from '../../shared/keyring.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
-import { isoTime, isoTimeOrNull } from '../../shared/time.js';
+import { isoTime } from '../../shared/time.js';
 import { recordAudit } from '../../store/access/audit-log.js';
 import { type PushTarget, readPushTarget, storePushTarget } from '../../store/push/push-targets.js';
 import { findQueue, lockQueue, type QueueRecord, storeConfiguration } from '../../store/queues/queues.js';
-import type { SigningSecrets } from '../../store/encryption/secret-columns.js';
 import { outcomeOf, startOfBody } from './delivery-outcome.js';
 import { Receiver } from './receiver.js';
 
@@ -46,11 +45,6 @@ const targetOf = async (
 
 const auditOn = (sql: Sql, audit: AuditContext, name: string): void =>
   recordAudit(sql, audit, { target: { type: 'queue', id: name }, queue: name });
-
-const toSecretResponse = ({ secret, previous }: SigningSecrets): PushSecret => ({
-  secret,
-  previousUntil: isoTimeOrNull(previous?.untilMs ?? null),
-});
 
 const testTaskOf = (queue: string, payload: string, nowMs: number): LeasedTask => ({
   id: largestId,

@@ -23,23 +23,10 @@ const originsOf = ({ restartedFrom, deadLetter, followsFrom }: TaskSummary): Lin
   ...linkTo('follow-up', followsFrom),
 ];
 
-const shownOf = ({
-  queue,
-  type,
-  state,
-  phase,
-  attempt,
-  scheduledAt,
-  expired,
-}: TaskSummary): ChainStep['task'] => ({
-  queue,
-  type,
-  state,
-  phase,
-  attempt,
-  scheduledAt,
-  expired,
-});
+const shownOf = (task: TaskSummary): ChainStep['task'] => {
+  const { queue, type, state, phase, attempt, scheduledAt, expired } = task;
+  return { queue, type, state, phase, attempt, scheduledAt, expired };
+};
 
 /** How many tasks have their follow-up ids read at once. It is small, because each task can have 1,000 follow-ups. */
 const originsPerRead = 100;

@@ -13,6 +13,7 @@ import {
 import { type CommandContext, withContext } from '../../context.js';
 import { usageError } from '../../errors.js';
 import { formatTime, type Column } from '../../terminal.js';
+import { ifReadable } from '../operations/side-effects.js';
 import {
   describeAfterwards,
   describeLimit,
@@ -48,10 +49,6 @@ const ofBothParts = ({ pause, limits }: KeyOverride, textOf: (terms: OverrideTer
   [...new Set([pause, limits].flatMap((terms) => (terms === null ? [] : textOf(terms) || [])))].join('; ');
 
 const endOf = ({ until }: OverrideTerms): string => (until === null ? '' : ` until ${formatTime(until)}`);
-
-/** The result of a read that only adds to a text. The read may fail, for example without the scope `read`. */
-const ifReadable = <Result>(read: Promise<Result>): Promise<Result | undefined> =>
-  read.catch(() => undefined);
 
 const readLimits = async (client: SpoolClient, queue: string): Promise<QueueLimits | undefined> =>
   (await ifReadable(client.queues.get(queue)))?.limits;
