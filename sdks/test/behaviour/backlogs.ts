@@ -31,9 +31,24 @@ const behindPausedKey = async (service: Service) => {
   return `${payloadsOf(meanwhile)}, then ${payloadsOf(await take({ max: 3 }))}`;
 };
 
+/** Every probe of an open breaker fails, and counts as an attempt. */
+const smallKeyInOutage = async (service: Service) => {
+  const tasks = [...repeat(200, { limitKey: 'large', payload: null }), { limitKey: 'small', payload: null }];
+  const breaker = { probeEveryMs: 1, refundAttempts: false };
+  const { name, address, take } = await makeQueue(service, { maxAttempts: 3, breaker }, tasks);
+  await send(service, 'POST', `${address}/breaker/open`, {});
+  const failure = { error: { message: 'The provider is away.' }, retryAfterMs: 0 };
+  for (let probes = 0; probes < 12; probes += 1)
+    for (const { id, leaseToken } of await take({ waitMs: 10_000 }))
+      await send(service, 'POST', `/v1/tasks/${id}/fail`, { leaseToken, ...failure });
+  const { items } = await send<{ items: unknown[] }>(service, 'GET', `/v1/dead-tasks?queue=${name}`);
+  return `${items.length} dead`;
+};
+
 export const observeBacklogs = async (service: Service): Promise<Outcomes> => ({
   'one type': await behindType(service, 1),
   'three types': await behindType(service, 3),
   'all types': await behindType(service, types.length),
   'paused key': await behindPausedKey(service),
+  'small key in an outage': await smallKeyInOutage(service),
 });

@@ -30,11 +30,18 @@ class Order {
   }
 }
 
+class Finding {
+  constructor(property, details) {
+    Object.assign(this, { property, ...details });
+  }
+}
+
 const rows = {
   text: 'Failed.',
   data: { code: 7, auth: 'expired' },
   'data-of-call': { url: '/orders', method: 'GET', headers },
   'reason-in-header': { response: { header: { resultMessage: 'expired' } } },
+  'nested-finding': [new Finding('billing', { children: [new Finding('zip', { message: 'No number.' })] })],
   fields: failed({ order: { id: 7 } }),
   'error-of-call': failed({ status: 503, config: { headers } }),
   'dom-exception': new DOMException('Too late.', 'TimeoutError'),
