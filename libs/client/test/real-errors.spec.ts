@@ -115,6 +115,22 @@ it('stores a response of axios without the body and the query of its request', a
     expect(stored).toContain('Unknown client.');
     expect(stored).not.toContain(row.password);
   }
+  const error = new axios.AxiosError(
+    'Refused.',
+    'ERR_BAD_REQUEST',
+    response.config,
+    response.request,
+    response,
+  );
+  const { message } = failureOf({ error }).error;
+  expect(JSON.parse(message).error.config).toEqual({ method: 'post', url });
+});
+
+it('keeps the name of a failure that a result holds', () => {
+  const result = new (class Err {
+    error = { type: 'NotFound', user: row };
+  })();
+  expect(failureOf([result]).error.message).toBe('[{"error":{"type":"NotFound"}}]');
 });
 
 it('stores only the status of a response of Node', async () => {

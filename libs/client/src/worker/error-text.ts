@@ -59,10 +59,20 @@ export const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(va
 
 /** A validator's finding may name the refused field nowhere else. */
 const placeFields = ['property', 'field'];
-const textFields = ['message', 'errorMessage', 'msg', 'errmsg', 'reason', 'detail', 'defect'];
+const textFields = ['message', 'errorMessage', 'msg', 'errmsg', 'reason', 'detail'];
 const reasonFields = [...placeFields, ...textFields, '_tag', 'code', 'errorCode', 'status', 'statusCode'];
 /** The fields that hold a nested failure, as in a result of neverthrow or Effect, or a validator's findings. */
-const findingFields = ['error', 'cause', 'failure', 'left', 'reasons', 'errors', 'issues', 'children'];
+const findingFields = [
+  'error',
+  'cause',
+  'failure',
+  'defect',
+  'left',
+  'reasons',
+  'errors',
+  'issues',
+  'children',
+];
 
 const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
 
@@ -82,7 +92,8 @@ const reasonsOf = (instance: object, depth = 0): object | undefined => {
   const constraints = memberOf(instance, 'constraints');
   const texts = Object.entries(isRecord(constraints) ? constraints : {}).filter(([, text]) => isText(text));
   const reasons = [
-    ...reasonFields
+    // The `type` of a model is a column, but that of a nested failure is its name.
+    ...(isPlain(instance) ? ['type', ...reasonFields] : reasonFields)
       .map((name) => [name, memberOf(instance, name)] as const)
       .filter(
         ([name, value]) =>
@@ -140,8 +151,9 @@ const jsonWithoutSecrets = (data: unknown): string | undefined => {
     const reduced = original === data ? original : withoutRows(original);
     const value = Object.is(reduced, original) ? json : (reduced ?? (Array.isArray(original) ? [] : {}));
     if (isRowOfError(this, key, value)) return undefined;
-    // A response of axios has the body and the query of its request in `config`.
-    if (key === 'config' && 'request' in this && isRecord(value) && isCall(value)) return undefined;
+    // Axios and superagent keep the body and the query of a request here.
+    if (['config', 'req'].includes(key) && isRecord(value) && isCall(value))
+      return { method: memberOf(value, 'method'), url: textOf(memberOf(value, 'url')).split('?')[0] };
     const isInside = isInCall.get(this) === true || isCall(this);
     // Many APIs explain a refusal in `header`. Superagent keeps its own beside `req`.
     const isOfCall =
