@@ -41,12 +41,13 @@ const leadingCharacters = 24;
 
 /**
  * The texts that name an error. If its tasks may have different reasons, a shared text such as "403 Forbidden" leads,
- * and the headline is an example. A command line follows the example, because it would push the example out of view.
+ * and the headline is an example. A command line, or a mere "(403)", names no error, and so follows the example.
  */
 export const namesOfError = (headline: string, sharedText: string | undefined): readonly string[] => {
   if (sharedText === undefined) return [headline];
   const example = `For example: ${headline}`;
-  return sharedText.length > leadingCharacters ? [example, sharedText] : [sharedText, example];
+  const isName = sharedText.length <= leadingCharacters && /\p{L}/u.test(sharedText);
+  return isName ? [sharedText, example] : [example, sharedText];
 };
 
 /** The headline of an error. The service leaves out one that only repeats the message, and older replicas send none. */

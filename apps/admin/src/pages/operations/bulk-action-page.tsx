@@ -124,7 +124,7 @@ const Errors = ({ groups = [], messages, headlineSample, total }: OperationPrevi
   return (
     <div className="page-section preview-errors">
       {groups.length > 0 && <PreviewedErrors groups={groups} />}
-      {(mayBeMixed || groups.length <= 1) && (
+      {((mayBeMixed && headlineSample !== undefined) || groups.length <= 1) && (
         <SampleMessages
           // Messages with one headline can still differ, in a number or where the headline has missed the reason.
           sample={mayBeMixed || headlineSample?.headlines.length !== 1 ? headlineSample : undefined}
