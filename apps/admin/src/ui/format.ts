@@ -16,6 +16,14 @@ export const hourMs = 60 * minuteMs;
 /** A day in milliseconds. */
 export const dayMs = 24 * hourMs;
 
+/** How long a pause or a silence can last. */
+export const durationChoices = [
+  { value: String(hourMs), label: 'an hour' },
+  { value: String(4 * hourMs), label: 'four hours' },
+  { value: String(dayMs), label: 'a day' },
+  { value: String(7 * dayMs), label: 'a week' },
+];
+
 /** A time as the API writes it: ISO 8601 in UTC with milliseconds. */
 export const isoTime = (atMs: number): string => new Date(atMs).toISOString();
 

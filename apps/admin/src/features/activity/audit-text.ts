@@ -1,6 +1,7 @@
 import {
   csvLine,
   escapeFormulasInJson,
+  isObject,
   limits,
   markFormulas,
   type AuditEntry,
@@ -16,9 +17,6 @@ export interface Change {
 }
 
 type AuditState = Readonly<Record<string, unknown>> | null;
-
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const isPlain = (value: unknown): boolean => typeof value !== 'object' || value === null;
 

@@ -20,9 +20,8 @@ interface ErrorCauseProps extends ListedError {
   readonly inline?: boolean;
 }
 
-interface Cause extends RootCause {
+interface Cause extends RootCause, Pick<ListedError, 'sharedText'> {
   readonly headline: string;
-  readonly sharedText: string | undefined;
   readonly isOneOfSeveral: boolean;
 }
 

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { useAllOverrides, usePauseKey, useSetKeyLimits } from '../../api/overrides.js';
 import { useQueue, useQueueNames } from '../../api/queues.js';
 import { DialogForm } from '../../ui/buttons/buttons.js';
-import { dayMs, formatTime, hourMs, minuteMs } from '../../ui/format.js';
+import { durationChoices, formatTime, minuteMs } from '../../ui/format.js';
 import { openDialog } from '../../ui/page/dialogs.js';
 import { RelativeTime, useZone, zoneName } from '../../ui/time/time.js';
 import { useSchemaForm } from '../changes/form-panel.js';
@@ -17,13 +17,7 @@ import { describeError } from '../reads/query-result.js';
 import { describeKeyLimit, describeKeyPause, differsFromPerKey } from './override-text.js';
 
 const endless = { value: 'endless', label: 'until somebody ends it' };
-const durations = [
-  { value: String(15 * minuteMs), label: '15 minutes' },
-  { value: String(hourMs), label: 'an hour' },
-  { value: String(4 * hourMs), label: 'four hours' },
-  { value: String(dayMs), label: 'a day' },
-  { value: String(7 * dayMs), label: 'a week' },
-];
+const durations = [{ value: String(15 * minuteMs), label: '15 minutes' }, ...durationChoices];
 
 /** The choices of an end. The first has the empty value, and keeps the present end if there is one. */
 const useEndChoices = (until: string | null) => {

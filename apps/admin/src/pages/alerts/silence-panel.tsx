@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { useCreateSilence } from '../../api/alerts.js';
 import { PanelForm, useSchemaForm } from '../../features/changes/form-panel.js';
 import { showSuccess } from '../../features/changes/toasts.js';
-import { dayMs, hourMs } from '../../ui/format.js';
+import { durationChoices, hourMs } from '../../ui/format.js';
 import { afterSave } from '../../ui/forms/unsaved-edits.js';
 import { SidePanel } from '../../ui/page/page.js';
 
@@ -17,13 +17,6 @@ const silenceForm = z
     reason: reason || undefined,
   }))
   .pipe(newAlertSilence);
-
-const durations = [
-  { value: String(hourMs), label: 'an hour' },
-  { value: String(4 * hourMs), label: 'four hours' },
-  { value: String(dayMs), label: 'a day' },
-  { value: String(7 * dayMs), label: 'a week' },
-];
 
 interface SilencePanelProps {
   readonly queue: string;
@@ -64,7 +57,7 @@ export const SilencePanel = ({ queue, kind = '', onClose }: SilencePanelProps) =
           data={[{ value: '', label: 'every kind' }, ...healthProblemKind.options]}
           {...field('kind')}
         />
-        <NativeSelect label="Lasts" data={durations} {...field('durationMs')} />
+        <NativeSelect label="Lasts" data={durationChoices} {...field('durationMs')} />
         <TextInput label="Reason" description="Optional" autoComplete="off" {...field('reason')} />
       </PanelForm>
     </SidePanel>
