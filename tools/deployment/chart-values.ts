@@ -93,6 +93,7 @@ export const releasedCharts = [
   { source: 'tools/deployment/releases/spool-0.8.0.tgz', values: everything },
   { source: 'tools/deployment/releases/spool-0.9.0.tgz', values: everything },
   { source: 'tools/deployment/releases/spool-0.10.0.tgz', values: everything },
+  { source: 'tools/deployment/releases/spool-0.11.0.tgz', values: everything },
 ];
 
 export const page = read('docs/running/kubernetes.md');
