@@ -9,4 +9,5 @@ export const releases: readonly Required<Build>[] = [
   { name: '0.8.0', commit: '9e676495', recording: '9e676495' },
   { name: '0.9.0', commit: '3187fc92', recording: '0.9.0' },
   { name: '0.10.0', commit: '2f14fcb0', recording: '0.10.0' },
+  { name: '0.11.0', commit: '0be34c50', recording: '0.11.0' },
 ];
