@@ -31,9 +31,8 @@ class Order {
 }
 
 class Finding {
-  constructor(property, details) {
-    Object.assign(this, { property, ...details });
-  }
+  property = 'billing';
+  children = [{ property: 'zip', message: 'No number.' }];
 }
 
 const rows = {
@@ -41,7 +40,7 @@ const rows = {
   data: { code: 7, auth: 'expired' },
   'data-of-call': { url: '/orders', method: 'GET', headers },
   'reason-in-header': { response: { header: { resultMessage: 'expired' } } },
-  'nested-finding': [new Finding('billing', { children: [new Finding('zip', { message: 'No number.' })] })],
+  'nested-finding': [new Finding()],
   fields: failed({ order: { id: 7 } }),
   'error-of-call': failed({ status: 503, config: { headers } }),
   'dom-exception': new DOMException('Too late.', 'TimeoutError'),
