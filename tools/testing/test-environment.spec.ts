@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { environmentWithoutSettings } from './test-run.mjs';
 
-const loopback = 'localhost,127.0.0.1,::1,[::1]';
+const loopback = 'localhost,127.0.0.1,::1';
 const withoutProxyFor = (hosts: string) => ({ no_proxy: hosts, NO_PROXY: hosts });
 
 describe('The environment of the tests', () => {

@@ -55,7 +55,8 @@ const failureLineCount = 8;
 /** Settings of an installation that the shell of the run may have. */
 const installationSetting = /^(SPOOL_.*|OTEL_.*|DATABASE_URL|PORT|HOST|NODE_ENV)$/;
 const testSetting = /^SPOOL_(TEST_.*|PROVE_.*|MYSQLD|RECORD_STATEMENTS|SCREENSHOTS)$/;
-const loopbackHosts = 'localhost,127.0.0.1,::1,[::1]';
+/** Python's httpx cannot make a client if the list has `[::1]`. */
+const loopbackHosts = 'localhost,127.0.0.1,::1';
 
 /**
  * The environment of the tests. A proxy stays in it for the downloads of package managers, but gets no call to the
