@@ -69,6 +69,9 @@ describe('A primary that turns read-only, although the user may write there', ()
 
   it('does not commit a transaction that wrote its marker before the fence', async () => {
     const { first, spool } = await setUp();
+    // Spool records the use of a key after it has responded.
+    const usedKeys = 'SELECT id FROM api_keys WHERE last_used_at IS NOT NULL';
+    await until('the use of the key', async () => (await runOn(first, name, usedKeys)).length > 0);
     const before = await rowsOf(first);
     const writing = spool.application.app.get(Database).write(async (sql) => {
       const insert = 'INSERT INTO transaction_marks (mark, made_at) VALUES ?';
