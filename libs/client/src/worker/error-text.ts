@@ -92,7 +92,7 @@ const reasonsOf = (instance: object, depth = 0): object | undefined => {
   const constraints = memberOf(instance, 'constraints');
   const texts = Object.entries(isRecord(constraints) ? constraints : {}).filter(([, text]) => isText(text));
   const reasons = [
-    // The `type` of a model is a column, but that of a nested failure is its name.
+    // In plain data, `type` names the failure, as in { type: 'NotFound' }. In a model, `type` may be a column.
     ...(isPlain(instance) ? ['type', ...reasonFields] : reasonFields)
       .map((name) => [name, memberOf(instance, name)] as const)
       .filter(

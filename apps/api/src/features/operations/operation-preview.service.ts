@@ -103,7 +103,7 @@ export class OperationPreviewService {
         ...totals,
         threadCount: hasEveryThread ? items.length : await countThreadsTouched(sql, selection),
         ...(mayRead(caller) ? await readSomeErrors(sql, selection) : {}),
-        // The sample would also count the tasks that the operation leaves out.
+        // The sample of headlines would also count the tasks that another operation already has.
         ...(hasExcluded && { headlineSample: undefined }),
         groups: page.after === null ? await previewGroups(sql, selection, caller) : undefined,
         lookedBackTo,
