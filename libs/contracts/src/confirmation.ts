@@ -1,9 +1,8 @@
 /** How the console and the command line confirm an operation, so that it does no more than its preview said. */
 import { limits } from './limits.js';
 import type { OperationPreview } from './operation-preview.js';
-import { actionTraits, type OperationAction, unitOf } from './operation.js';
+import { actionTraits, coversEverything, type OperationAction, unitOf } from './operation.js';
 import { problem } from './problem.js';
-import { parseFilter } from './search.js';
 
 interface Planned {
   readonly action: OperationAction;
@@ -13,13 +12,6 @@ interface Planned {
 
 /** The preview and the creation of an operation read all that the filter selects, so they can outlast other calls. */
 export const selectionTimeoutMs = 300_000;
-
-/** A part such as `state:dead` or `queue:*` leaves nothing out. */
-export const coversEverything = ({ q = '', ...others }: Planned['filter']): boolean =>
-  Object.values(others).every((value) => value === undefined) &&
-  parseFilter(q).every(({ key, value }) =>
-    key === 'state' ? value === 'dead' : ['', 'queue', 'error'].includes(key) && /^\*+$/.test(value),
-  );
 
 /** Whether the operator must type the count, because a slip would be large and permanent. */
 export const needsTypedCount = ({ action, filter }: Planned, count: number): boolean =>

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { deadFilterText } from './dead-search.js';
 import { deadTaskFilter } from './dead-task.js';
 import { describedEnum } from './descriptions.js';
 import { headline, rootCause, sharedText } from './listed-error.js';
@@ -18,6 +19,7 @@ import {
   threadId,
   wholeNumber,
 } from './scalars.js';
+import { parseFilter } from './search.js';
 import { sideEffects } from './side-effects.js';
 import { liveTaskFilter } from './task-query.js';
 import { taskPhase } from './task.js';
@@ -157,8 +159,22 @@ export const filterNames: Readonly<Record<OperationSubject, readonly string[]>> 
  * `retry-now` selects the matching tasks that have failed, with the other failed members of their threads (R30).
  * `erase` selects tasks in every state by the time of their enqueue, with their restarts and forwarded copies (R32).
  */
-export const operationFilter = z.strictObject({ ...deadTaskSelection.shape, ...liveTaskFilter.shape });
+export const operationFilter = z.strictObject({
+  ...deadTaskSelection.shape,
+  ...liveTaskFilter.shape,
+  // In a list, an empty search shows everything. Here it would widen a change, as an unset variable can cause.
+  q: deadFilterText
+    .refine((text) => text.trim() !== '', 'The search is empty. Name what it should find, or leave "q" out.')
+    .optional(),
+});
 export type OperationFilter = z.output<typeof operationFilter>;
+
+/** Whether a filter leaves nothing out. A part such as `state:dead` or `queue:*` names nothing. */
+export const coversEverything = ({ q = '', ...others }: { readonly q?: string | undefined }): boolean =>
+  Object.values(others).every((value) => value === undefined) &&
+  parseFilter(q).every(({ key, value }) =>
+    key === 'state' ? value === 'dead' : ['', 'queue', 'error'].includes(key) && /^\*+$/.test(value),
+  );
 
 /** Adds an issue for each filter that the subject of an action does not have, so that none is ignored. */
 export const refuseOtherFilters = (
@@ -213,12 +229,14 @@ export const operationRequest = z
       .describe('Limits a `restart` to this many tasks: those that ran first.'),
     maxCount: wholeNumber(0, limits.operationTasks)
       .optional()
-      .describe('Spool refuses the operation if it would select more. Send `eligible` of the preview.'),
+      .describe(
+        'Spool refuses the operation if it would select more. Send `eligible` of the preview. An action that cannot be undone needs it if the filter is empty, or has only `to`.',
+      ),
     dryRun: z.boolean().default(false),
     reason: z.string().max(limits.reasonCharacters).optional(),
   })
   .superRefine(({ action, filter, canary, ...given }, context) => {
-    const { subject, parameter, awaitsEnds } = actionTraits[action];
+    const { subject, parameter, awaitsEnds, isFinal } = actionTraits[action];
     const refuse = (path: string[], message: string) => context.addIssue({ code: 'custom', path, message });
     if (canary !== undefined && awaitsEnds !== true)
       refuse(
@@ -242,6 +260,13 @@ export const operationRequest = z
     }
     if (action === 'hold' && !given.dryRun && (given.reason ?? '') === '')
       refuse(['reason'], '"hold" needs a "reason", which Spool shows on each held thread.');
+    // The console and the command line add `to` to every filter, so it does not show that the caller has named anything.
+    const { to, ...named } = filter;
+    if (isFinal === true && !given.dryRun && given.maxCount === undefined && coversEverything(named))
+      refuse(
+        ['filter'],
+        `"${action}" cannot be undone, and this filter names nothing. Name a queue, a tag or the like. To select all ${subject}s${to === undefined ? '' : ' before "to"'}, preview the operation, and send its "eligible" as "maxCount".`,
+      );
     refuseOtherFilters({ action, filter }, subject, context);
   });
 export type OperationRequest = z.output<typeof operationRequest>;

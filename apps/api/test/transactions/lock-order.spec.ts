@@ -425,7 +425,7 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
       await step(
         (
           await service.operations.create(
-            operationRequest.parse({ action: 'drop', filter: {} }),
+            operationRequest.parse({ action: 'drop', filter: {}, maxCount: 100 }),
             audit,
             null,
             service.database,
@@ -436,7 +436,7 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
       await failForGood(1, 'stopping');
       const batch = newTaskBatch.parse({ tasks: [{ payload: 1 }], join: { task: { payload: 1 } } });
       await service.enqueues.enqueueBatch('orders', { ...batch, audit, idempotency: null });
-      const erasure = operationRequest.parse({ action: 'erase', filter: {} });
+      const erasure = operationRequest.parse({ action: 'erase', filter: {}, maxCount: 1_000 });
       await step((await service.operations.create(erasure, audit, null, service.database)).id);
     },
     'operations',

@@ -45,7 +45,7 @@ describe('A key with limited queues', () => {
     const { queue, hidden, limited } = await setUp();
     const foreign = await openJoin(hidden, { queue, payload: 1 });
     const own = await openJoin(queue, { payload: 1 });
-    const request = { action: 'erase', filter: {} } as const;
+    const request = { action: 'erase', filter: {}, maxCount: 2 } as const;
     const expected = { total: 2, sideEffects: { erasedFinalTasks: { count: 1, sample: [own.id] } } };
 
     expect(await limited.preview(request)).toMatchObject(expected);

@@ -28,6 +28,43 @@ const pauseRestart = async (queue, filter = { queue }) => {
   return { id: operation.id, action: 'restart', createdBy: operation.createdBy };
 };
 
+describe('A filter that names nothing', () => {
+  const to = '2100-01-01T00:00:00Z';
+  const invalidAt = (path) => ({ status: 400, body: { code: 'validation_failed', errors: [{ path }] } });
+
+  it.each([
+    ...['erase', 'purge', 'delete', 'drop'].flatMap((action) => [
+      [action, {}],
+      [action, { to }],
+    ]),
+    ['delete', { q: 'state:dead queue:*' }],
+  ])('is refused for %s, which cannot be undone, but has a preview: %j', async (action, filter) => {
+    expect(await post({ action, filter })).toMatchObject(invalidAt('/filter'));
+    expect(await post({ action, filter, dryRun: true })).toMatchObject({ status: 200 });
+  });
+
+  it('deletes everything with the count of its preview', async () => {
+    await makeDead(here, await here.makeQueue(), repeat(2));
+    const request = { action: 'delete', filter: { to } };
+    const { eligible } = await operations.preview(request);
+    expect(await operations.run({ ...request, maxCount: eligible })).toMatchObject({ done: eligible });
+    expect(await operations.preview(request)).toMatchObject({ eligible: 0 });
+  });
+
+  it.each([
+    ...['q', 'tag', 'type', 'threadId', 'errorType', 'group', 'queues'].map((name) => [name, '']),
+    ['q', '  '],
+    ['q', 'tag:'],
+    ['q', '""'],
+    ...['ids', 'queues', 'groups'].map((name) => [name, []]),
+    ['tag', null],
+  ])('cannot come about through an empty %s: %j', async (name, value) => {
+    const queue = await here.makeQueue();
+    const { status, body } = await post({ action: 'delete', filter: { queue, [name]: value }, maxCount: 9 });
+    expect([status, body.errors[0].path]).toEqual([400, expect.stringContaining(`/filter/${name}`)]);
+  });
+});
+
 describe('R25: an operation with maxCount', () => {
   it('is refused when a colleague has freed more tasks since its preview', async () => {
     const queue = await here.makeQueue();
@@ -191,7 +228,9 @@ describe('R29: a restart of the first tasks', () => {
     ['restart', 0],
     ['restart', limits.pickedTasks + 1],
   ])('is refused for %s with %d', async (action, first) => {
-    expect((await post({ action, filter: {}, first })).body.errors).toMatchObject([{ path: '/first' }]);
+    expect((await post({ action, filter: { queue: 'a' }, first })).body.errors).toMatchObject([
+      { path: '/first' },
+    ]);
   });
 });
 
