@@ -155,6 +155,9 @@ const completeFields = {
     .describe(
       `Any JSON value, which Spool stores as the result of the task. Max ${limits.resultBytes} bytes as compact JSON.`,
     ),
+  resultError: orUnset(z.string().min(1)).describe(
+    `Why the result is missing, for example because it is too large. Spool stores this text only without a \`result\`, and shortens it to ${limits.resultErrorBytes} bytes.`,
+  ),
   followUps: orUnset(z.array(followUp).max(limits.followUps, followUpRule)).describe(
     'New tasks that Spool enqueues in the same transaction as the completion. If Spool refuses the completion, it does not enqueue them.',
   ),

@@ -13,6 +13,8 @@ export const limits = {
   numberCharacters: 1_000,
   /** The capacity of the column. */
   resultBytes: 64 * 1024 - 1,
+  /** The reason why a completed task has no result. */
+  resultErrorBytes: 1_000,
   progressBytes: 8 * 1024,
   responseBytes: 8 * 1024 * 1024,
   errorMessageBytes: 8 * 1024,

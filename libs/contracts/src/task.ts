@@ -160,6 +160,12 @@ export const taskSummary = z.object({
     .describe(
       'The `type` and `message` of the error that the task died of. For a task that has not ended, this is the error of the latest failed attempt.',
     ),
+  resultError: z
+    .string()
+    .optional()
+    .describe(
+      'Why a COMPLETED task has no `result` although its handler returned one, for example because that was too large.',
+    ),
   rootCause: rootCause
     .optional()
     .describe('In a list of tasks, the innermost error in the stack trace of `error`.'),

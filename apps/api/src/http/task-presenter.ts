@@ -94,6 +94,7 @@ export const toTaskSummaryResponse = (task: TaskRecord): TaskSummary => ({
   expired: task.hasExpired || undefined,
   ...optional('finishedAt', task.state === 'DEAD' ? null : isoTimeOrNull(task.endedAtMs)),
   ...optional('error', task.error),
+  ...optional('resultError', task.resultError),
   ...optional('refundedAttempts', task.refundedAttempts || null),
   ...optional('lease', task.lease === null ? null : toLeaseResponse(task.lease)),
   ...optional('restartedFrom', task.restartedFrom),

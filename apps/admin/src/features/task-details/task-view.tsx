@@ -111,9 +111,13 @@ const PayloadTab = ({ task }: TaskProps) => (
   />
 );
 
-const ResultTab = ({ result }: { readonly result: unknown }) =>
+const ResultTab = ({ result, resultError }: Pick<TaskDetail, 'result' | 'resultError'>) =>
   result === undefined || JsonText.from(result).text === 'null' ? (
-    <p className="section-text">The task completed without a result.</p>
+    <p className="section-text">
+      {resultError === undefined
+        ? 'The task completed without a result.'
+        : `The task completed, but its result was not stored. ${resultError}`}
+    </p>
   ) : (
     <JsonView label="Result" value={result} />
   );
@@ -161,11 +165,15 @@ interface TabContent {
 }
 
 const tabsOf = (task: TaskDetail): TabContent[] => {
-  const { id, state, result, history } = task;
+  const { id, state, result, resultError, history } = task;
   const error = lastErrorOf(task);
   const tabs: TabContent[] = [];
   if (state === 'COMPLETED')
-    tabs.push({ tab: 'result', label: 'Result', body: <ResultTab result={result} /> });
+    tabs.push({
+      tab: 'result',
+      label: 'Result',
+      body: <ResultTab result={result} resultError={resultError} />,
+    });
   // The error of a dead task is at the top of its page.
   if (error !== undefined && state !== 'DEAD') {
     const label = state === 'COMPLETED' ? 'Earlier error' : 'Error';

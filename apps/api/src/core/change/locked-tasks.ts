@@ -31,7 +31,13 @@ export interface FatalFailure extends Failure {
 
 /** What should happen to one live task. An outcome is plain data, and is decided before anything is written. */
 export type Outcome =
-  | { readonly kind: 'completed'; readonly id: string; readonly result: string | null }
+  | {
+      readonly kind: 'completed';
+      readonly id: string;
+      readonly result: string | null;
+      /** Why the worker could not send the result. */
+      readonly resultError: string | null;
+    }
   | {
       readonly kind: 'retrying';
       readonly id: string;

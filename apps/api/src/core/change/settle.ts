@@ -18,7 +18,7 @@ import { changeTasks, promotedFor } from './change-tasks.js';
 import { type ChangeOptions, keepsTask } from './changes.js';
 import { failedOutcome, reportedSignOf } from './failure.js';
 import { refusalOf, withTokenStates } from './token-states.js';
-import { failureOf } from './worker-texts.js';
+import { failureOf, resultErrorOf } from './worker-texts.js';
 
 /** A request to complete, fail or release one task, with the audit context of its call. */
 export type SettleItem = { readonly audit: AuditContext } & (
@@ -110,7 +110,12 @@ const decideItems = (
 const decideItem = (locked: LockedTasks, task: LockedTask, item: SettleItem): Outcome => {
   switch (item.kind) {
     case 'complete':
-      return { kind: 'completed', id: task.id, result: item.result ?? null };
+      return {
+        kind: 'completed',
+        id: task.id,
+        result: item.result ?? null,
+        resultError: resultErrorOf(item),
+      };
     case 'fail': {
       const { error, retryable, retryAfterMs = null } = item;
       const failure = failureOf(error);

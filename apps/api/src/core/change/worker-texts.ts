@@ -1,5 +1,6 @@
 /** Sanitizes and truncates workers' errors and log lines for storage. No input is rejected. */
 import {
+  type CompleteItem,
   type FailItem,
   limits,
   shortenStack,
@@ -39,3 +40,7 @@ export const failureOf = ({ type, message, stack }: FailItem['error']): Failure 
     stack === null || stack === undefined ? null : shortenStack(stackWithoutUrlPasswords(storable(stack))),
   lapsed: false,
 });
+
+/** Cleans and truncates the reason why a completion has no result. */
+export const resultErrorOf = ({ result, resultError }: CompleteItem): string | null =>
+  result !== undefined || resultError === undefined ? null : errorText(resultError, limits.resultErrorBytes);

@@ -146,8 +146,8 @@ export const insertCompletions = async ({ transaction, locked, changes }: Work):
   const { sql } = transaction;
   const retained = changes.filter((change) => change.kind === 'completed').filter(isRetained);
   for (const { result } of retained) transaction.noteStored(result);
-  const isPlain = ({ result, task }: ChangeTo<'completed'>): boolean =>
-    result === null && task.lease !== null;
+  const isPlain = ({ result, resultError, task }: ChangeTo<'completed'>): boolean =>
+    result === null && resultError === null && task.lease !== null;
   insertCompletedWithoutResult(
     sql,
     retained.filter(isPlain).map(({ id }) => id),
@@ -157,7 +157,12 @@ export const insertCompletions = async ({ transaction, locked, changes }: Work):
     sql,
     retained
       .filter((completion) => !isPlain(completion))
-      .map(({ task, result }) => ({ state: 'COMPLETED', ...finishedInsertOf(locked, task), result })),
+      .map(({ task, result, resultError }) => ({
+        state: 'COMPLETED',
+        ...finishedInsertOf(locked, task),
+        result,
+        errorMessage: resultError,
+      })),
   );
 };
 
@@ -169,8 +174,9 @@ export const keepAwaited = async ({ transaction, locked, changes }: Work): Promi
   const awaited = changes
     .filter(({ task, queue }) => task.isAwaited && mayLoseOutcomes(queue))
     .flatMap((change): AwaitedOutcome[] => {
-      const ended = { id: change.id, endedAtMs: locked.nowMs, result: null, error: null };
-      if (change.kind === 'completed') return [{ ...ended, state: 'COMPLETED', result: change.result }];
+      const ended = { id: change.id, endedAtMs: locked.nowMs, result: null, resultError: null, error: null };
+      if (change.kind === 'completed')
+        return [{ ...ended, state: 'COMPLETED', result: change.result, resultError: change.resultError }];
       if (isCancellation(change)) return [{ ...ended, state: 'CANCELLED' }];
       if (change.kind !== 'dead') return [];
       const { type, message } = change.failure;

@@ -34,7 +34,21 @@ describe('The response of a receiver', () => {
     [JSON.stringify('x'.repeat(limits.resultBytes - 2)), JSON.stringify('x'.repeat(limits.resultBytes - 2))],
     [JSON.stringify('x'.repeat(limits.resultBytes - 1)), undefined],
   ])('completes, with a result only if a worker could send it (%#)', (body, result) => {
-    expect(answered(201, body)).toEqual({ kind: 'completed', result, mayStillRun: false });
+    const { resultError: _reason, ...outcome } = answered(201, body);
+    expect(outcome).toEqual({ kind: 'completed', result, mayStillRun: false });
+  });
+
+  it.each([
+    ['JSON that is too large', JSON.stringify('x'.repeat(limits.resultBytes)), {}, true],
+    ['JSON with NaN', '{"mean": NaN}', {}, true],
+    ['JSON that broke off', '{"sum"', { isWhole: false }, true],
+    ['a wrong body of the type JSON', 'NaN', { headers: { 'content-type': 'application/json' } }, true],
+    ['an empty body of the type JSON', '', { headers: { 'content-type': 'application/json' } }, false],
+    ['an acknowledgement', 'OK', {}, false],
+    ['a long page', '<html>', { isWhole: false }, false],
+  ])('says why the result is missing only if the body was meant as one: %s', (_, body, more, isMissing) => {
+    const resultError = isMissing ? expect.stringContaining('65,535 bytes') : undefined;
+    expect(answered(200, body, more)).toEqual({ kind: 'completed', resultError, mayStillRun: false });
   });
 
   it('fails without the password of a URL in its body', () => {

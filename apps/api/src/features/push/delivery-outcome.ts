@@ -22,8 +22,10 @@ export interface DeliveryFailure {
   readonly pauseMs?: number | undefined;
 }
 
+type DeliveredResult = Pick<CompleteItem, 'result' | 'resultError'>;
+
 export type DeliveryOutcome =
-  | (({ readonly kind: 'completed'; readonly result: CompleteItem['result'] } | DeliveryFailure) & {
+  | ((({ readonly kind: 'completed' } & DeliveredResult) | DeliveryFailure) & {
       /** Whether the endpoint's handler may still be running, in which case the thread's next task must wait. */
       readonly mayStillRun: boolean;
     })
@@ -99,14 +101,23 @@ const parseResult = (body: Buffer, numbers: KeptNumbers): CompleteItem['result']
   }
 };
 
+/** Whether a body is meant as a result. An acknowledgement such as `OK`, or an HTML page, is not. */
+const isMeantAsJson = (answer: Answer): boolean =>
+  /json/i.test(answer.headers['content-type'] ?? '') || /^\s*["[{]/.test(textOf(answer, shownBodyBytes));
+
+const unstoredResultError = `The body of the response is not complete JSON within the limits of a result, such as its ${limits.resultBytes.toLocaleString('en')} bytes.`;
+
 /**
- * Parses the response body as the task's result. Returns undefined if the API would reject the same result from a
- * worker. If ordinary parsing fails, the body is parsed again with exact numbers, as for a request with the
+ * Parses the response body as the task's result. If the API would reject the same result from a worker, it returns the
+ * reason instead. If ordinary parsing fails, the body is parsed again with exact numbers, as for a request with the
  * `Spool-Numbers` header (N3).
  */
-const resultOf = ({ body, isWhole }: Answer): CompleteItem['result'] => {
-  if (!isWhole || body.length === 0) return undefined;
-  return parseResult(body, 'none') ?? parseResult(body, 'all');
+const resultOf = (answer: Answer): DeliveredResult => {
+  const { body, isWhole } = answer;
+  if (isWhole && body.length === 0) return {};
+  const result = isWhole ? (parseResult(body, 'none') ?? parseResult(body, 'all')) : undefined;
+  if (result !== undefined) return { result };
+  return isMeantAsJson(answer) ? { resultError: unstoredResultError } : {};
 };
 
 /**
@@ -136,7 +147,7 @@ export const outcomeOf = (
   }
   const { status, headers } = result;
   const mayStillRun = mayStillRunAfter(result, durationMs);
-  if (status >= 200 && status < 300) return { kind: 'completed', result: resultOf(result), mayStillRun };
+  if (status >= 200 && status < 300) return { kind: 'completed', mayStillRun, ...resultOf(result) };
   const retryable = keywordOf(headers['spool-retry']) !== 'never';
   const endpointNowMs = parseHttpDate(headers.date ?? '', nowMs) || nowMs;
   return {

@@ -117,7 +117,8 @@ export const deliverLease = async (host: SlotHost, first: ClaimedTask): Promise<
     const notBeforeMs = outcome.mayStillRun ? handlerEndsAtMs : undefined;
     if (outcome.kind === 'failed')
       return { complete, fail: [failItemOf(task, outcome, notBeforeMs)], notBeforeMs };
-    complete.push({ result: outcome.result, id: task.id, leaseToken: task.leaseToken });
+    const { result, resultError } = outcome;
+    complete.push({ result, resultError, id: task.id, leaseToken: task.leaseToken });
     if (isSlow || outcome.mayStillRun) return { complete, fail: [], notBeforeMs };
   }
   if (complete.length === 0) await host.handBack(first);

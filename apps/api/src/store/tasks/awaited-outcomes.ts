@@ -46,7 +46,7 @@ export const markAwaited = (sql: Sql, ids: readonly string[]): void => {
 };
 
 /** The outcome of a task that a caller is waiting for. */
-export type AwaitedOutcome = Pick<TaskRecord, 'id' | 'state' | 'error' | 'endedAtMs'> &
+export type AwaitedOutcome = Pick<TaskRecord, 'id' | 'state' | 'error' | 'resultError' | 'endedAtMs'> &
   Pick<TaskTexts, 'result'>;
 
 /** Saves a copy of each ending task with its outcome, for waiting callers. The tasks must be locked and still live. */

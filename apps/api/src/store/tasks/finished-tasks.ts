@@ -33,6 +33,7 @@ export interface FinishedInsert {
   readonly token: string | null;
   readonly successorId: string | null;
   readonly errorType: string | null;
+  /** The error of a forwarded task, or the reason why a completed task has no result. */
   readonly errorMessage: string | null;
 }
 

@@ -32,6 +32,8 @@ export interface TaskRecord extends TaskAttributes {
   readonly enqueuedAtMs: number;
   readonly endedAtMs: number | null;
   readonly error: { readonly type: string | null; readonly message: string } | null;
+  /** Why a completed task has no result. */
+  readonly resultError: string | null;
   readonly errorGroup: string | null;
   readonly lease: {
     readonly workerId: string;
@@ -171,7 +173,9 @@ const toRecord = (row: TaskViewRow, latestError: TaskRecord['error'], isReserved
     eligibleAtMs: msOrNull(row.ready_at ?? null),
     enqueuedAtMs: row.enqueued_at.getTime(),
     endedAtMs: msOrNull(row.ended_at ?? null),
-    error: message === null ? latestError : { type: row.error_type ?? null, message },
+    error:
+      message === null || state === 'COMPLETED' ? latestError : { type: row.error_type ?? null, message },
+    resultError: state === 'COMPLETED' ? message : null,
     errorGroup: hexOrNull(row.error_group ?? null),
     lease: leaseOf(row),
     completion: state === 'COMPLETED' ? completionOf(row) : null,

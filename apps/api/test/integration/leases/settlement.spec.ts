@@ -322,4 +322,26 @@ describe('A result', () => {
     expect(await here.complete([held], { result: largest })).toMatchObject([{ status: 'ok' }]);
     expect((await here.task(id)).result).toBe(largest);
   });
+
+  it.each([86_400_000, 0])(
+    'that is missing leaves its reason for a waiting caller, if completed tasks are kept %d ms',
+    async (completedMs) => {
+      const queue = await here.makeQueue({ retention: { completedMs } });
+      const { id } = await here.enqueue(queue);
+      const held = await here.takeOne(queue);
+      await spool.call('GET', `/v1/tasks/${id}?waitMs=1`);
+      await here.complete([held], { resultError: 'x'.repeat(limits.resultErrorBytes + 1) });
+      const { body } = await spool.call('GET', `/v1/tasks/${id}?waitMs=1000`);
+      expect(body).toMatchObject({ state: 'COMPLETED', resultError: 'x'.repeat(limits.resultErrorBytes) });
+      expect(Object.keys(body).filter((name) => ['result', 'error'].includes(name))).toEqual([]);
+    },
+  );
+
+  it('that is present has no reason for missing', async () => {
+    const queue = await here.makeQueue();
+    const { id } = await here.enqueue(queue);
+    await here.complete([await here.takeOne(queue)], { result: null, resultError: 'It is too large.' });
+    const { result, resultError } = await here.task(id);
+    expect([result, resultError]).toEqual([null, undefined]);
+  });
 });
