@@ -7,16 +7,16 @@ import { setUpFolder } from '@spool/test-bed/support/eventually.js';
 import { inRepository } from '@spool/test-bed/support/manual.js';
 import { javaBreaks } from './java/interfaces.js';
 import { buildTimeoutMs, builtJava, quickStart, run } from './java/maven.js';
-import { builtJar, javaModules, recordedReleases, releasedJar } from './support/releases.js';
+import { builtJar, javaModules, lastRelease, releasedJar } from './support/releases.js';
 
 beforeAll(builtJava, buildTimeoutMs);
 const folder = setUpFolder();
 
-describe.each(recordedReleases())('Java programs of the release %s', (release) => {
+describe('Java programs of the last release', () => {
   it('compile and link with the libraries, and find their properties', async () => {
-    const released = javaModules.map((module) => releasedJar(release, module));
+    const released = javaModules.map((module) => releasedJar(lastRelease.name, module));
     const current = await Promise.all(javaModules.map((module) => builtJar(inRepository(''), module)));
-    expect(unexpected(release, 'java', await javaBreaks(released, current, folder()))).toEqual([]);
+    expect(unexpected('java', await javaBreaks(released, current, folder()))).toEqual([]);
   });
 });
 

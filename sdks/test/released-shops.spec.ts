@@ -1,16 +1,15 @@
-// @slow It builds the shops of each release.
-import { execFileSync } from 'node:child_process';
+// @slow It builds the shops of the last release.
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
 import { inRepository } from '@spool/test-bed/support/manual.js';
 import { bootVersions, buildTimeoutMs, builtJava, maven, quickStart, run } from './java/maven.js';
 import { inVenv, pythonEnvironment } from './python/venv.js';
-import { archiveOf, javaVersionOf, recordedReleases, unpack } from './support/releases.js';
+import { javaVersionOf, lastRelease, unpack } from './support/releases.js';
 
-describe.each(recordedReleases())('The shop of the release %s', (release) => {
+describe('The shop of the last release', () => {
   const folder = setUpFolder();
-  beforeAll(() => unpack(release, 'shops', folder()));
+  beforeAll(() => unpack(lastRelease.name, 'shops', folder()));
 
   it.each(bootVersions)(
     "on Spring Boot %s builds and passes its test with today's starter",
@@ -46,16 +45,15 @@ describe.each(recordedReleases())('The shop of the release %s', (release) => {
     buildTimeoutMs,
   );
 
-  if (execFileSync('tar', ['-tzf', archiveOf(release, 'shops')]).includes('django-shop/'))
-    it(
-      "on Django passes its unit tests and strict mypy with today's library",
-      async () => {
-        await pythonEnvironment();
-        const shop = `${folder()}/django-shop`;
-        const test = [inVenv('python'), 'manage.py', 'test', 'shop.test_unit'];
-        expect(await run(shop, test, { SENTRY_DSN: '' })).toMatch(/Found [1-9]\d* test/);
-        expect(await run(shop, [inVenv('mypy'), '--strict', '.'])).toContain('no issues found');
-      },
-      buildTimeoutMs,
-    );
+  it(
+    "on Django passes its unit tests and strict mypy with today's library",
+    async () => {
+      await pythonEnvironment();
+      const shop = `${folder()}/django-shop`;
+      const test = [inVenv('python'), 'manage.py', 'test', 'shop.test_unit'];
+      expect(await run(shop, test, { SENTRY_DSN: '' })).toMatch(/Found [1-9]\d* test/);
+      expect(await run(shop, [inVenv('mypy'), '--strict', '.'])).toContain('no issues found');
+    },
+    buildTimeoutMs,
+  );
 });

@@ -91,8 +91,6 @@ await check('has keywords only for pages that exist', () =>
 await check('lists every page in docs/README.md', () => {
   const listed = new Set(contents.flatMap(({ items }) => items.map(({ link }) => link)));
   const pages = filesIn(path.join(root, 'docs'), /^(?!adr\/|README).*\.md$/);
-  // These pages only forward the links of earlier releases.
-  for (const name of ['cli', 'galera', 'metrics', 'operations', 'runbooks']) listed.add(`/docs/${name}.md`);
   assert.deepEqual(
     pages.filter((page) => !listed.has(`/docs/${page}`)),
     [],

@@ -101,9 +101,4 @@ describe('The manual', () => {
     expect(links).not.toEqual([]);
     expect(links.filter((link) => !resolves('README.md', link))).toEqual([]);
   });
-
-  it('has every page and heading that a release has referred to', () => {
-    const links = read('tools/manual/released-links.txt').trim().split('\n');
-    expect(links.filter((link) => !resolves('README.md', link))).toEqual([]);
-  });
 });

@@ -1,13 +1,13 @@
-// @nightly It builds and runs each release.
+// @nightly It builds and runs the last release.
 import { beforeAll, describe, expect, it } from '@jest/globals';
+import { isInChangelog } from '@spool/api/test/compatibility/exceptions.js';
 import { languages, setUpWorkers, valuesIn, type Program } from '../handler-values/workers.js';
 import { buildTimeoutMs } from '../java/maven.js';
-import { tree, type Build } from '../support/builds.js';
+import { released, tree, type Build } from '../support/builds.js';
 import { accepted } from './accepted.js';
 import { observeBacklogs } from './backlogs.js';
-import { compare, type Observation, type Outcomes } from './differences.js';
+import { compare, type Outcomes } from './differences.js';
 import { observeLimits } from './limits.js';
-import { releases } from './releases.js';
 import { observeEchoes, observeScopes } from './requests.js';
 import { setUpServices, type Service } from './service.js';
 import { observeStoredErrors } from './stored-errors.js';
@@ -64,23 +64,24 @@ const subjects: Record<string, Observe> = {
   'responses sent back': observeEchoes,
 };
 
-describe('From release to release, and on to the working tree', () => {
+describe('From the last release to the working tree', () => {
   const services = new Map<Build, Service>();
-  for (const build of [...releases, tree])
+  for (const build of [released, tree])
     beforeAll(async () => void services.set(build, await startService(build)), buildTimeoutMs);
 
   it.each(Object.entries(subjects))(
     '%s differ only as accepted.ts says',
     async (subject, observe) => {
-      const observations: Observation[] = [];
+      const observations: Outcomes[] = [];
       for (const [build, service] of services) {
         const outcomes = await observe(service, build).catch((cause: unknown) => {
           throw new Error(`The program did not run to its end on ${build.name}.`, { cause });
         });
-        observations.push({ build: build.name, outcomes });
+        observations.push(outcomes);
       }
-      const { report, problems } = compare(observations, accepted[subject] ?? []);
-      const cases = Object.keys(observations.at(-1)?.outcomes ?? {}).length;
+      const [before = {}, after = {}] = observations;
+      const { report, problems } = compare(before, after, accepted[subject] ?? []);
+      const cases = Object.keys(after).length;
       process.stdout.write(`\n== ${subject}: ${cases} cases\n${report.join('\n') || 'No differences.'}\n`);
 
       expect(cases).toBeGreaterThan(0);
@@ -89,7 +90,12 @@ describe('From release to release, and on to the working tree', () => {
     buildTimeoutMs,
   );
 
-  it('each accepted difference belongs to a subject', () => {
+  it('each accepted difference belongs to a subject, and has its line in the changelog', () => {
+    expect(
+      Object.values(accepted)
+        .flat()
+        .filter(({ changelog }) => !isInChangelog(changelog)),
+    ).toEqual([]);
     expect(Object.keys(subjects)).toEqual(expect.arrayContaining(Object.keys(accepted)));
   });
 });

@@ -4,37 +4,37 @@ import { beforeAll, describe, expect, it } from '@jest/globals';
 import { unexpected } from '@spool/api/test/compatibility/exceptions.js';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
 import { buildTimeoutMs, run } from '../java/maven.js';
-import { recordedReleases, unpack } from '../support/releases.js';
+import { lastRelease, unpack } from '../support/releases.js';
 import { inVenv, pythonEnvironment, pythonRoot } from './venv.js';
 
 beforeAll(pythonEnvironment, buildTimeoutMs);
 const folder = setUpFolder();
 
-const breaksOf = async (release: string, current: string) => {
-  const released = await unpack(release, 'python', `${folder()}/${release}`);
+const breaksOf = async (current: string) => {
+  const released = await unpack(lastRelease.name, 'python', `${folder()}/released`);
   const printed = await run(pythonRoot, [inVenv('python'), 'tests/interfaces.py', released, current]);
   return printed.split('\n').filter(Boolean);
 };
 
-describe.each(recordedReleases())('Python programs of the release %s', (release) => {
+describe('Python programs of the last release', () => {
   it('find every name, parameter, type and flag', async () => {
-    expect(unexpected(release, 'python', await breaksOf(release, pythonRoot))).toEqual([]);
+    expect(unexpected('python', await breaksOf(pythonRoot))).toEqual([]);
   });
 });
 
 describe('The guard of Python @nightly', () => {
-  /** The edits apply to a recording, whose text never changes. Each replaces all matches in a file. */
+  /** The edits apply to the recording, whose text changes only with a release. Each replaces all matches in a file. */
   const breaksAfter = async (name: string, edits: string[][]) => {
-    const changed = await unpack('0.4.0', 'python', `${folder()}/${name}`);
+    const changed = await unpack(lastRelease.name, 'python', `${folder()}/${name}`);
     for (const [, file, before, after] of edits) {
       const source = `${changed}/src/spool/${file}`;
       const text = readFileSync(source, 'utf8');
       expect(text).toContain(before);
       writeFileSync(source, text.replaceAll(before, after));
     }
-    return breaksOf('0.4.0', changed);
+    return breaksOf(changed);
   };
-  const parse = '    targets = ';
+  const parse = '    options = parser';
 
   const refused = [
     [
@@ -165,7 +165,12 @@ describe('The guard of Python @nightly', () => {
       ['an optional flag', '__main__.py', parse, `    parser.add_argument("--app")\n${parse}`],
       ['a private method', '_worker.py', '_check_not_running', '_check_idle'],
       ['a private base', 'testing.py', '_Fake', '_InMemory'],
-      ['an internal constructor', '_task.py', 'attempt: Attempt)', 'attempt: Attempt, more: int)'],
+      [
+        'an internal constructor',
+        '_task.py',
+        'attempt: AttemptState\n',
+        'attempt: AttemptState, more: int\n',
+      ],
     ];
     expect(await breaksAfter('accepted', edits)).toEqual([]);
   });

@@ -4,8 +4,9 @@ import { homedir } from 'node:os';
 import path from 'node:path';
 import { inRepository } from '@spool/test-bed/support/manual.js';
 import { run } from '../java/maven.js';
+import { lastRelease } from './releases.js';
 
-/** A release, or the working tree. */
+/** The last release, or the working tree. */
 export interface Build {
   readonly name: string;
   /** The source of the service and the Node client. */
@@ -15,6 +16,7 @@ export interface Build {
 }
 
 export const tree: Build = { name: 'tree' };
+export const released: Build = { ...lastRelease, recording: lastRelease.name };
 
 const cache = path.join(homedir(), '.cache', 'spool-ci');
 

@@ -1,5 +1,4 @@
-import { readdirSync } from 'node:fs';
-import { copyFile, mkdir, readFile } from 'node:fs/promises';
+import { copyFile, mkdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { inRepository } from '@spool/test-bed/support/manual.js';
 import { maven, run } from '../java/maven.js';
@@ -14,11 +13,8 @@ const archives = {
   shops: { parent: 'examples', files: ['django-shop', 'fastapi-shop', 'spring-shop'] },
 };
 
-/** The names of the releases whose libraries are recorded. */
-export const recordedReleases = (): string[] =>
-  readdirSync(recordings, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
-    .map(({ name }) => name);
+/** The last release, which is the only one whose libraries are recorded. */
+export const lastRelease = { name: '0.12.0', commit: '4462a049' };
 
 export const releasedJar = (release: string, module: string): string =>
   path.join(recordings, release, `${module}.jar`);
@@ -29,7 +25,7 @@ export const javaVersionOf = async (checkout: string): Promise<string> =>
 export const builtJar = async (checkout: string, module: string): Promise<string> =>
   path.join(checkout, 'sdks/java', module, 'target', `${module}-${await javaVersionOf(checkout)}.jar`);
 
-export const archiveOf = (release: string, archive: string): string =>
+const archiveOf = (release: string, archive: string): string =>
   path.join(recordings, release, `${archive}.tgz`);
 
 /** Unpacks recorded sources into a folder, which it creates and returns. */
@@ -43,7 +39,7 @@ export const unpack = async (
   return folder;
 };
 
-/** Records the jars, the Python sources and the shops of a checkout. Returns the folder of the recording. */
+/** Records the jars, the Python sources and the shops of a checkout, in place of the last release's. Returns the folder of the recording. */
 export const recordLibraries = async (checkout: string, release: string): Promise<string> => {
   await maven(
     path.join(checkout, 'sdks/java'),
@@ -53,8 +49,8 @@ export const recordLibraries = async (checkout: string, release: string): Promis
     '-Dmaven.javadoc.skip',
   );
   const folder = path.join(recordings, release);
-  // This fails for a release that has its recording.
-  await mkdir(folder);
+  await rm(recordings, { recursive: true });
+  await mkdir(folder, { recursive: true });
   for (const module of javaModules)
     await copyFile(await builtJar(checkout, module), releasedJar(release, module));
   for (const [archive, { parent, files }] of Object.entries(archives)) {

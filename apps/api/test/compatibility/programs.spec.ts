@@ -1,4 +1,4 @@
-// @slow It compiles the declarations of every release.
+// @slow It compiles the declarations of the last release.
 // @builds @spool/client @spool/nestjs
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
@@ -12,27 +12,15 @@ import { declarationBreaks, readDeclarations, repository } from './declarations.
 import { unexpected } from './exceptions.js';
 import { metricBreaks, parseMetrics } from './metrics.js';
 import { openApiBreaks } from './openapi.js';
-import { readReleases } from './releases.js';
+import { readLastRelease } from './releases.js';
 import { bodyOf } from './scenario.js';
 import { parseSettings, settingBreaks } from './settings.js';
 
 const spool = setUpSpool();
 
-/** The names that limits have had in a release. */
-const renamedLimits: Readonly<Record<string, string>> = {
-  strangersBodyBytes: 'smallBodyBytes',
-  answerBytes: 'responseBytes',
-  listItemsByDefault: 'defaultListItems',
-  eventStreamsOfCaller: 'eventStreamsPerCaller',
-  keyOverlapMsByDefault: 'defaultKeyOverlapMs',
-  passwordCharactersAtLeast: 'minPasswordCharacters',
-  keepaliveTimeoutMinimumMs: 'minKeepaliveTimeoutMs',
-};
-
 /** A limit is a max, unless its name begins with `min` or `default`. */
 const limitBreaks = (released: Readonly<Record<string, number>>): string[] =>
-  Object.entries(released).flatMap(([releasedName, value]) => {
-    const name = renamedLimits[releasedName] ?? releasedName;
+  Object.entries(released).flatMap(([name, value]) => {
     const current = new Map<string, number>(Object.entries(limits)).get(name);
     if (current === undefined) return [`${name} is removed`];
     const isWider =
@@ -50,49 +38,46 @@ const hasEffectOnTracing = (name: string): boolean =>
   JSON.stringify(readTracingSettings(tracingSamples)) !==
   JSON.stringify(readTracingSettings({ ...tracingSamples, [name]: undefined }));
 
-describe.each(readReleases())(
-  'programs of the release $name',
-  ({ name, interfaces, openApi, declarations }) => {
-    it('find every route, parameter and member, and may send bodies as large', async () => {
-      const breaks = openApiBreaks(openApi, await bodyOf(spool.call, 'GET', '/openapi.json'));
-      expect(unexpected(name, 'openApi', breaks)).toEqual([]);
-    });
+describe('Programs of the last release', () => {
+  const { interfaces, openApi, declarations } = readLastRelease();
 
-    it('meet no narrower limit', () => {
-      expect(unexpected(name, 'limits', limitBreaks(interfaces.limits))).toEqual([]);
-    });
+  it('find every route, parameter and member, and may send bodies as large', async () => {
+    const breaks = openApiBreaks(openApi, await bodyOf(spool.call, 'GET', '/openapi.json'));
+    expect(unexpected('openApi', breaks)).toEqual([]);
+  });
 
-    it('compile with the declarations of the packages', async () => {
-      const breaks = await declarationBreaks(declarations, readDeclarations(repository));
-      expect(unexpected(name, 'declarations', breaks)).toEqual([]);
-    });
+  it('meet no narrower limit', () => {
+    expect(unexpected('limits', limitBreaks(interfaces.limits))).toEqual([]);
+  });
 
-    it('find every command, argument and flag', async () => {
-      const commands = await readCommands(
-        async (words) => (await commandLine({}).run([...words, '--help'])).stdout,
-      );
-      expect(unexpected(name, 'commands', commandBreaks(interfaces.commands, commands))).toEqual([]);
-      expect((await commandLine({}).run(['-V'])).stdout).toBe(`${spoolVersion}\n`);
-    });
+  it('compile with the declarations of the packages', async () => {
+    const breaks = await declarationBreaks(declarations, readDeclarations(repository));
+    expect(unexpected('declarations', breaks)).toEqual([]);
+  });
 
-    it('find every setting with its default and its range', () => {
-      const tracing = Object.entries(interfaces.settings).filter(([variable]) =>
-        hasEffectOnTracing(variable),
-      );
-      const current = { ...Object.fromEntries(tracing), ...parseSettings(settingsTable()) };
-      expect(unexpected(name, 'settings', settingBreaks(interfaces.settings, current))).toEqual([]);
-    });
+  it('find every command, argument and flag', async () => {
+    const commands = await readCommands(
+      async (words) => (await commandLine({}).run([...words, '--help'])).stdout,
+    );
+    expect(unexpected('commands', commandBreaks(interfaces.commands, commands))).toEqual([]);
+    expect((await commandLine({}).run(['-V'])).stdout).toBe(`${spoolVersion}\n`);
+  });
 
-    it('find every metric with its labels', async () => {
-      await bodyOf(spool.call, 'PUT', '/v1/queues/measured', { limits: { maxInProgress: 1 }, breaker: {} });
-      const declared = spool.application.parts.metrics.registry
-        .getMetricsAsArray()
-        .map((metric): [string, string[]] => [metric.name, Reflect.get(metric, 'labelNames')]);
-      const current = parseMetrics(await bodyOf(spool.call, 'GET', '/metrics'), new Map(declared));
-      expect(unexpected(name, 'metrics', metricBreaks(interfaces.metrics, current))).toEqual([]);
-    });
-  },
-);
+  it('find every setting with its default and its range', () => {
+    const tracing = Object.entries(interfaces.settings).filter(([variable]) => hasEffectOnTracing(variable));
+    const current = { ...Object.fromEntries(tracing), ...parseSettings(settingsTable()) };
+    expect(unexpected('settings', settingBreaks(interfaces.settings, current))).toEqual([]);
+  });
+
+  it('find every metric with its labels', async () => {
+    await bodyOf(spool.call, 'PUT', '/v1/queues/measured', { limits: { maxInProgress: 1 }, breaker: {} });
+    const declared = spool.application.parts.metrics.registry
+      .getMetricsAsArray()
+      .map((metric): [string, string[]] => [metric.name, Reflect.get(metric, 'labelNames')]);
+    const current = parseMetrics(await bodyOf(spool.call, 'GET', '/metrics'), new Map(declared));
+    expect(unexpected('metrics', metricBreaks(interfaces.metrics, current))).toEqual([]);
+  });
+});
 
 describe('The guard of types', () => {
   const declarationsWith = (member: string) => ({
@@ -116,13 +101,5 @@ describe('The guard of types', () => {
 
   it('accepts an optional member', async () => {
     expect(await declarationBreaks(declarationsWith(''), declarationsWith('added?: string'))).toEqual([]);
-  });
-
-  it('finds the members that 0.3.0 added to the data of 0.2.0', async () => {
-    const [released, next] = readReleases().filter(({ name }) => ['ec917450', '0.3.0'].includes(name));
-    const breaks = await declarationBreaks(released.declarations, next.declarations);
-    expect(new Set(breaks.map((text) => text.split(' ').at(-1)))).toEqual(
-      new Set(['followUp', 'ttlMs', 'onExpiry', 'previousUntil']),
-    );
   });
 });

@@ -1,6 +1,5 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -15,7 +14,7 @@ import { findFreePort, type Replica, startReplica } from '@spool/test-bed/replic
 import { readCommands } from './commands.js';
 import { readDeclarations } from './declarations.js';
 import { documentedLabels, parseMetrics } from './metrics.js';
-import { type OpenApi, operationsOf } from './openapi.js';
+import type { OpenApi } from './openapi.js';
 import { pathsToRead, readerOf } from './reads.js';
 import { writeRelease } from './releases.js';
 import { bodyOf, firstCredentials, Scenario } from './scenario.js';
@@ -76,11 +75,8 @@ const fill = async (database: StoredDatabase, withReplica: WithReplica) => {
     SPOOL_OIDC_ROLES: 'operators=admin',
     SPOOL_PUSH_ALLOW: 'shop.invalid,slack.invalid,mail.invalid',
   };
-  const secrets = await withReplica(environment, async ({ url }, openApi) => {
-    const scenario = new Scenario(
-      url,
-      new Set([...operationsOf(openApi).values()].map(({ operationId }) => operationId)),
-    );
+  const secrets = await withReplica(environment, async ({ url }) => {
+    const scenario = new Scenario(url);
     const written = await scenario.run();
     await pause(jobsMs);
     // A job empties error_group_changes within a second, unless this row is locked.
@@ -90,29 +86,14 @@ const fill = async (database: StoredDatabase, withReplica: WithReplica) => {
   });
   await database.query('ROLLBACK');
   // A replica reports a slow queue only after very many tasks under a snapshot. This report is too old to count.
-  if ('slow_queues' in (await database.readTables()))
-    await database.query(`
+  await database.query(`
       INSERT INTO slow_queues (queue_id, slow_since, seen_at, read_ms)
       SELECT MIN(id), NOW(3) - INTERVAL 2 HOUR, NOW(3) - INTERVAL 1 HOUR, 20 FROM queues`);
   // Only a failover leaves a missing commit. This commit has arrived, so no replica reports a loss.
-  if ('missing_commits' in (await database.readTables()))
-    await database.query(`
+  await database.query(`
       INSERT INTO missing_commits (mark, committed_at, changed_at)
       SELECT mark, made_at, NOW(3) FROM transaction_marks ORDER BY made_at DESC LIMIT 1`);
   return secrets;
-};
-
-/** The documents of the first releases lack the limits of bodies. */
-const addBodyLimits = (openApi: OpenApi, contracts: typeof Contracts): void => {
-  const limits: Record<string, number> = contracts.limits;
-  const routes: Record<string, Contracts.Route> = contracts.routes;
-  for (const { operationId, requestBody } of operationsOf(openApi).values()) {
-    if (requestBody === undefined) continue;
-    const route = routes[operationId];
-    requestBody['x-max-bytes'] ??= Object.hasOwn(contracts, 'bodyBytesOf')
-      ? contracts.bodyBytesOf(route)
-      : (limits[route?.permission === 'public' ? 'strangersBodyBytes' : 'requestBodyBytes'] ?? 0);
-  }
 };
 
 const record = async (checkout: string, name: string, database: StoredDatabase, withReplica: WithReplica) => {
@@ -137,15 +118,12 @@ const record = async (checkout: string, name: string, database: StoredDatabase, 
       (state) => !JSON.stringify(reads).includes(`"state":"${state}"`),
     );
     if (missing.length > 0) throw new Error(`scenario.ts must also leave tasks in ${missing.join(', ')}.`);
-    addBodyLimits(openApi, contracts);
     const help = async (words: readonly string[]): Promise<string> =>
       (await promisify(execFile)(process.execPath, [inCheckout('apps/cli/bin/spool.js'), ...words, '--help']))
         .stdout;
-    // The checkouts of 0.1.0 have no docs/reference.
-    const [metricsPage, settingsPage] = existsSync(inCheckout('docs/reference'))
-      ? ['docs/reference/metrics-and-traces.md', 'docs/reference/settings.md']
-      : ['docs/metrics.md', 'docs/operations.md'];
-    const labels = documentedLabels(await readFile(inCheckout(metricsPage), 'utf8'));
+    const labels = documentedLabels(
+      await readFile(inCheckout('docs/reference/metrics-and-traces.md'), 'utf8'),
+    );
     const migrations = (tables['migrations'] ?? []).map((row) => String(row['name']));
     return writeRelease({
       name,
@@ -154,7 +132,7 @@ const record = async (checkout: string, name: string, database: StoredDatabase, 
       interfaces: {
         limits: contracts.limits,
         commands: await readCommands(help),
-        settings: parseSettings(await readFile(inCheckout(settingsPage), 'utf8')),
+        settings: parseSettings(await readFile(inCheckout('docs/reference/settings.md'), 'utf8')),
         metrics: parseMetrics(await bodyOf(call, 'GET', '/metrics'), labels),
       },
       openApi,

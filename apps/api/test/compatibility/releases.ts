@@ -9,7 +9,7 @@ import type { Secrets } from './scenario.js';
 import type { Settings } from './settings.js';
 import path from 'node:path';
 
-/** The recording of a release. It is written once, by `tools/record-release.mjs`. */
+/** The data that a release has stored. It is written once, by `tools/record-release.mjs`, and kept for ever. */
 export interface Release {
   readonly name: string;
   readonly dump: string;
@@ -20,6 +20,10 @@ export interface Release {
     /** The body of the response, by path. */
     readonly reads: Readonly<Record<string, unknown>>;
   };
+}
+
+/** The interfaces of the last release. Each release replaces this recording. */
+export interface LastRelease {
   readonly interfaces: {
     readonly limits: Readonly<Record<string, number>>;
     readonly commands: Commands;
@@ -31,35 +35,40 @@ export interface Release {
 }
 
 const folder = fileURLToPath(new URL('releases', import.meta.url));
+const lastFolder = fileURLToPath(new URL('last-release', import.meta.url));
 
-/** Writes a recording; returns its folder. */
-export const writeRelease = (release: Release): string => {
-  const directory = path.join(folder, release.name);
+const write = (directory: string, file: string, content: string): void => {
   mkdirSync(directory, { recursive: true });
-  const write = (file: string, content: string) =>
-    writeFileSync(path.join(directory, file), file.endsWith('.gz') ? gzipSync(content) : `${content}\n`);
-  write('dump.sql', release.dump);
-  write('stored.json', JSON.stringify(release.stored));
-  write('interfaces.json', JSON.stringify(release.interfaces));
-  write('openapi.json.gz', JSON.stringify(release.openApi));
-  write('declarations.json.gz', JSON.stringify(release.declarations));
+  writeFileSync(path.join(directory, file), file.endsWith('.gz') ? gzipSync(content) : `${content}\n`);
+};
+
+const read = (directory: string, file: string): string => {
+  const bytes = readFileSync(path.join(directory, file));
+  return (file.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString('utf8');
+};
+
+/** Writes a recording; returns the folder of its data. */
+export const writeRelease = (release: Release & LastRelease): string => {
+  const directory = path.join(folder, release.name);
+  write(directory, 'dump.sql', release.dump);
+  write(directory, 'stored.json', JSON.stringify(release.stored));
+  write(lastFolder, 'interfaces.json', JSON.stringify(release.interfaces));
+  write(lastFolder, 'openapi.json.gz', JSON.stringify(release.openApi));
+  write(lastFolder, 'declarations.json.gz', JSON.stringify(release.declarations));
   return directory;
 };
 
-const readRelease = (name: string): Release => {
-  const read = (file: string): string => {
-    const bytes = readFileSync(path.join(folder, name, file));
-    return (file.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString('utf8');
-  };
-  return {
-    name,
-    dump: read('dump.sql'),
-    stored: JSON.parse(read('stored.json')),
-    interfaces: JSON.parse(read('interfaces.json')),
-    openApi: JSON.parse(read('openapi.json.gz')),
-    declarations: JSON.parse(read('declarations.json.gz')),
-  };
-};
+export const readLastRelease = (): LastRelease => ({
+  interfaces: JSON.parse(read(lastFolder, 'interfaces.json')),
+  openApi: JSON.parse(read(lastFolder, 'openapi.json.gz')),
+  declarations: JSON.parse(read(lastFolder, 'declarations.json.gz')),
+});
+
+const readRelease = (name: string): Release => ({
+  name,
+  dump: read(path.join(folder, name), 'dump.sql'),
+  stored: JSON.parse(read(path.join(folder, name), 'stored.json')),
+});
 
 /** Every recording, the oldest first. Two releases can have the same migrations, and 0.9.0 comes before 0.10.0. */
 export const readReleases = (): Release[] =>

@@ -40,11 +40,7 @@ export class Scenario {
   private readonly leases: Secrets['leases'][number][] = [];
   private readonly repeatable: Secrets['repeatable'][number][] = [];
 
-  /** `operations` are the ids of the routes that the release has. */
-  constructor(
-    private readonly url: string,
-    private readonly operations: ReadonlySet<string>,
-  ) {
+  constructor(private readonly url: string) {
     this.call = callerOf(url, firstCredentials.SPOOL_API_KEY);
   }
 
@@ -52,21 +48,17 @@ export class Scenario {
     const access = await this.writeAccess();
     await this.writeEndedTasks();
     await this.writeLiveTasks();
-    if (this.operations.has('putSchedule')) {
-      await this.writeLimitsAndHolds();
-      await this.writeSchedules();
-      const headers = { authorization: null, cookie: access.cookie, origin: this.url };
-      await this.post('/v1/views', { name: 'Orders', filter: 'queue:orders', shared: true }, headers);
-      await this.post('/v1/deploys', { note: 'version 7', queue: 'orders' });
-    }
-    if (this.operations.has('getPushSecret')) {
-      await this.writeRetriedDeaths();
-      await this.writePushAndAlerts();
-    }
-    if (this.operations.has('getJoin')) await this.writeSteps();
-    if (this.operations.has('getTaskChain')) await this.writeLedger();
-    if (this.operations.has('listThreadStrips')) await this.writeGroupCanaries();
-    if (this.operations.has('pauseLimitKey')) await this.writeOverrides();
+    await this.writeLimitsAndHolds();
+    await this.writeSchedules();
+    const headers = { authorization: null, cookie: access.cookie, origin: this.url };
+    await this.post('/v1/views', { name: 'Orders', filter: 'queue:orders', shared: true }, headers);
+    await this.post('/v1/deploys', { note: 'version 7', queue: 'orders' });
+    await this.writeRetriedDeaths();
+    await this.writePushAndAlerts();
+    await this.writeSteps();
+    await this.writeLedger();
+    await this.writeGroupCanaries();
+    await this.writeOverrides();
     await this.writeSuspect();
     return { ...access, leases: this.leases, repeatable: this.repeatable };
   }
@@ -187,8 +179,7 @@ export class Scenario {
     const running = await this.lease('orders', { threadId: 'account-1', type: 'ship', traceparent });
     const { id, leaseToken } = running;
     await this.post(`/v1/tasks/${id}/keepalive`, { leaseToken, progress: { done: 0.5 } });
-    if (this.operations.has('appendTaskLog'))
-      await this.post(`/v1/tasks/${id}/logs`, { leaseToken, lines: [{ message: text }] });
+    await this.post(`/v1/tasks/${id}/logs`, { leaseToken, lines: [{ message: text }] });
     this.leases.push(running, await this.lease('orders'));
     for (const threadId of ['account-1', 'account-1', 'Konto/ü 🧵', 'Konto/ü 🧵'])
       await this.enqueue('orders', { threadId, backoff: { initialMs: 5 } });
@@ -368,7 +359,7 @@ export class Scenario {
         catchUpWindowMs: 48 * hourMs,
       };
       const { status, body } = await this.call('PUT', `/v1/schedules/${name}`, schedule);
-      // Only some releases accept the last two.
+      // Spool may refuse the last two.
       if (status >= 300 && ['interval', 'nightly'].includes(name)) throw new Error(JSON.stringify(body));
     }
     await this.post('/v1/schedules/nightly/trigger', {});

@@ -16,7 +16,6 @@ import { migrations } from '../../src/database/migrations/index.js';
 import { migrateUp } from '../../src/database/run-migrations.js';
 import { kindOfVersion, traitsOf } from '../../src/database/server/kinds.js';
 import { type Job, JOBS } from '../../src/scheduler/job-scheduler.js';
-import { unexpected } from './exceptions.js';
 import { differences, readerOf, withoutNewProblems, withoutOrderOfExport } from './reads.js';
 import { readReleases } from './releases.js';
 import { bodyOf, exactPayload } from './scenario.js';
@@ -43,6 +42,17 @@ const linesOf = (tables: Tables, recorded: Tables): string[] =>
       (row) => `${table} ${JSON.stringify(Object.keys(first).map((name) => ({ [name]: row[name] })))}`,
     ),
   );
+
+const anyMessage = /^\/v1\/problems\S* items \d+ message: /;
+const ofPausedKey =
+  /^\/v1\/problems\S* items \d+ message: "Key .* was paused .* became "Tasks of key .* have waited /;
+/** The message of a problem is a sentence for people, and is not stored. These recordings have another wording. */
+const rewordedProblems = {
+  '465b791': anyMessage,
+  ec917450: anyMessage,
+  '0.7.0': ofPausedKey,
+  '9e676495': ofPausedKey,
+};
 
 const isPartial = (body): boolean => body?.stuck?.isAtLeast === true;
 
@@ -125,13 +135,7 @@ describe.each(readReleases())('the data of the release $name', ({ name, dump, st
     const tables = await database.readTables();
     expect(tables['migrations']).toHaveLength(migrations.length);
     const kept = new Set(linesOf(tables, recorded));
-    expect(
-      unexpected(
-        name,
-        'rows',
-        linesOf(recorded, recorded).filter((line) => !kept.has(line)),
-      ),
-    ).toEqual([]);
+    expect(linesOf(recorded, recorded).filter((line) => !kept.has(line))).toEqual([]);
   });
 
   it('reads as the release read it', async () => {
@@ -149,7 +153,7 @@ describe.each(readReleases())('the data of the release $name', ({ name, dump, st
       const now = withoutNewProblems(path, body, response);
       found.push(...differences(withoutOrderOfExport(path, body), withoutOrderOfExport(path, now), path));
     }
-    expect(unexpected(name, 'reads', found)).toEqual([]);
+    expect(found.filter((text) => rewordedProblems[name]?.test(text) !== true)).toEqual([]);
   });
 
   it('accepts the passwords, and the keys within their rights', async () => {
