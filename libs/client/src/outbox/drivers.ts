@@ -1,3 +1,5 @@
+import { isRecord } from '../json.js';
+
 /** The SQL of the application's database; `mysql` includes MariaDB. */
 export type Dialect = 'mysql' | 'postgres';
 
@@ -17,7 +19,10 @@ export interface OutboxDriver<Transaction> {
   readonly prepares?: boolean;
   /** Returns the rows of a query, outside any transaction. */
   read(statement: string, values?: Values): Promise<unknown>;
-  /** Runs a write in the application's transaction. If no transaction is given, the write commits at once. */
+  /**
+   * Runs a write in the application's transaction. If no transaction is given, the write commits at once. Reject if
+   * the given object is in no transaction, such as a pool.
+   */
   write(statement: string, values: Values, transaction?: Transaction): Promise<unknown>;
 }
 
@@ -26,14 +31,53 @@ export interface Queryable<Result> {
   query(statement: string, values?: Values): Promise<Result>;
 }
 
+const memberOf = (holder: unknown, name: string): unknown => (isRecord(holder) ? holder[name] : undefined);
+
+const noTransaction = (what: string, advice: string): TypeError =>
+  new TypeError(`The outbox got ${what}, so a rollback would not remove the task. ${advice}`);
+
+/** A pool is known by its members, because an application may have several pools, or a proxy of one. */
+const refusePool = (given: unknown): void => {
+  if (
+    typeof memberOf(given, 'getConnection') === 'function' ||
+    typeof memberOf(given, 'idleCount') === 'number'
+  )
+    throw noTransaction('a pool', 'Pass the connection on which you began the transaction.');
+};
+
+/**
+ * The QueryRunner on which TypeORM would run a query of this object. With `typeorm-transactional`, the `manager` of a
+ * DataSource or a repository is that of the current transaction, and the default manager queries through it too.
+ */
+const runnerOf = (given: unknown): unknown => {
+  if (typeof memberOf(given, 'isTransactionActive') === 'boolean') return given;
+  const manager = memberOf(given, 'manager') ?? given;
+  const dataSource = memberOf(manager, 'dataSource') ?? memberOf(manager, 'connection');
+  return memberOf(manager, 'queryRunner') ?? memberOf(memberOf(dataSource, 'manager'), 'queryRunner');
+};
+
+const refuseTypeOrmAutocommit = (given: unknown): void => {
+  const isActive = memberOf(runnerOf(given), 'isTransactionActive');
+  // A wrapper that has only `query` does not say whether it is in a transaction.
+  if (isActive === false || (isActive === undefined && memberOf(given, 'createQueryBuilder') !== undefined))
+    throw noTransaction(
+      'an object of TypeORM without an active transaction',
+      'Pass the manager that dataSource.transaction() gives to your callback, or a QueryRunner after startTransaction().',
+    );
+};
+
 const driverOf = <Result>(
   dialect: Dialect,
   pool: Queryable<Result>,
   rowsOf: (result: Result) => unknown,
+  check: (transaction: unknown) => void = refusePool,
 ): OutboxDriver<Queryable<Result>> => ({
   dialect,
   read: async (statement) => rowsOf(await pool.query(statement)),
-  write: (statement, values, transaction = pool) => transaction.query(statement, values),
+  write: async (statement, values, transaction) => {
+    if (transaction !== undefined) check(transaction);
+    return await (transaction ?? pool).query(statement, values);
+  },
 });
 
 /**
@@ -58,7 +102,7 @@ export const typeOrmDriver = (
   const { type } = dataSource.options;
   if (type !== 'mysql' && type !== 'mariadb' && type !== 'postgres')
     throw new RangeError(`An outbox needs a DataSource of the type mysql, mariadb or postgres, not ${type}.`);
-  return driverOf(type === 'postgres' ? type : 'mysql', dataSource, (rows) => rows);
+  return driverOf(type === 'postgres' ? type : 'mysql', dataSource, (rows) => rows, refuseTypeOrmAutocommit);
 };
 
 /** A PrismaClient, or the client of one of its interactive transactions. */
@@ -75,5 +119,10 @@ export const prismaDriver = (prisma: PrismaQueryable, dialect: Dialect): OutboxD
   dialect,
   prepares: true,
   read: (statement, values = []) => prisma.$queryRawUnsafe(statement, ...values),
-  write: (statement, values, transaction = prisma) => transaction.$executeRawUnsafe(statement, ...values),
+  write: async (statement, values, transaction) => {
+    // Prisma takes `$connect` away from the client of a transaction.
+    if (transaction !== undefined && '$connect' in transaction)
+      throw noTransaction('a PrismaClient', 'Pass the client that $transaction gives to your callback.');
+    return await (transaction ?? prisma).$executeRawUnsafe(statement, ...values);
+  },
 });

@@ -62,7 +62,8 @@ export class Outbox<Transaction> {
 
   /**
    * Writes a task in a transaction. A task without a `dedupKey` gets a unique one. Rejects with a TypeError for an
-   * invalid task, while the transaction can still roll back. If the task's `dedupWindowMs` is shorter than the outbox's
+   * invalid task, while the transaction can still roll back, and for a pool in place of the transaction.
+   * If the task's `dedupWindowMs` is shorter than the outbox's
    * window, the outbox uses its own window and emits a process warning.
    *
    * To write a typed job, create the task with `await jobs.task({ type, payload })`, which validates the payload.

@@ -4,11 +4,12 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it, jest } from '@jest/globals';
 import { SpoolClient, type CallMiddleware } from '@spool/client';
-import { mysql2Driver, Outbox, typeOrmDriver } from '@spool/client/outbox';
+import { mysql2Driver, Outbox, pgDriver, prismaDriver, typeOrmDriver } from '@spool/client/outbox';
 import { MemorySpool } from '@spool/client/testing';
 import { placeOrder } from '@spool/examples/place-order.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { createPool } from 'mysql2/promise';
+import { Pool } from 'pg';
 import { DataSource } from 'typeorm';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { forAllTests, freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
@@ -21,11 +22,20 @@ const shop = forAllTests(
     const server = await DatabaseServer.start();
     const pool = createPool(server.url);
     const outbox = new Outbox(mysql2Driver(pool));
+    // These tests are about the relay, so each row commits by itself.
+    const writer = await pool.getConnection();
     await outbox.createTable();
     await pool.query('CREATE TABLE orders (id VARCHAR(50) PRIMARY KEY, cents INT NOT NULL)');
-    return { server, pool, outbox, client: new SpoolClient({ url: spool.url, apiKey: spool.apiKey }) };
+    return {
+      server,
+      pool,
+      writer,
+      outbox,
+      client: new SpoolClient({ url: spool.url, apiKey: spool.apiKey }),
+    };
   },
-  async ({ server, pool }) => {
+  async ({ server, pool, writer }) => {
+    writer.destroy();
     await pool.end();
     await server.close();
   },
@@ -64,7 +74,7 @@ describe('The outbox of a MemorySpool', () => {
         stored.map(({ payload, type, tags, phase }) => ({ payload, type, tags, phase })),
       ];
     };
-    expect(await play(memory, {})).toEqual(await play(shop(), shop().pool));
+    expect(await play(memory, {})).toEqual(await play(shop(), shop().writer));
   });
 });
 
@@ -93,12 +103,51 @@ describe('An outbox', () => {
     expect(await client.tasks.dequeue(queue, { workerId: 'w' })).toMatchObject({ tasks: [task('a')] });
   });
 
+  it('refuses a pool, and writes nothing', async () => {
+    const { server, pool, outbox } = shop();
+    const other = createPool(server.url);
+    const onPostgres = new Pool();
+    for (const given of [pool, other, new Proxy(pool, {})])
+      await expect(outbox.enqueue(given, 'orders', { payload: 1 })).rejects.toThrow('got a pool');
+    await expect(
+      new Outbox(pgDriver(onPostgres)).enqueue(onPostgres, 'orders', { payload: 1 }),
+    ).rejects.toThrow('got a pool');
+    await Promise.all([other.end(), onPostgres.end()]);
+    expect(await outbox.status()).toMatchObject({ pending: 0 });
+  });
+
+  it('accepts an object of TypeORM only while its transaction is active', async () => {
+    const source = await new DataSource({ type: 'mysql', url: shop().server.url }).initialize();
+    const outbox = new Outbox(typeOrmDriver(source));
+    const write = (given) => outbox.enqueue(given, 'orders', { payload: 1 });
+    const runner = source.createQueryRunner();
+    for (const given of [source, source.manager, runner, runner.manager])
+      await expect(write(given)).rejects.toThrow('without an active transaction');
+    await runner.startTransaction();
+    for (const given of [runner, runner.manager]) await write(given);
+    await expect(write(source.manager)).rejects.toThrow('without an active transaction');
+    await runner.rollbackTransaction();
+    await expect(write(runner.manager)).rejects.toThrow('without an active transaction');
+    await runner.release();
+    expect(await outbox.status()).toMatchObject({ pending: 0 });
+    await source.destroy();
+  });
+
+  it('refuses a PrismaClient, and writes through the client of its transaction', async () => {
+    const transaction = { $queryRawUnsafe: jest.fn(), $executeRawUnsafe: jest.fn() };
+    const prisma = { ...transaction, $connect: jest.fn() };
+    const outbox = new Outbox(prismaDriver(prisma, 'mysql'));
+    await expect(outbox.enqueue(prisma, 'orders', { payload: 1 })).rejects.toThrow('got a PrismaClient');
+    await outbox.enqueue(transaction, 'orders', { payload: 1 });
+    expect(transaction.$executeRawUnsafe).toHaveBeenCalledTimes(1);
+  });
+
   it('keeps the order of a thread across queues and pages, with three relays at once', async () => {
-    const { pool, outbox, client } = shop();
+    const { outbox, client } = shop();
     const [first, second] = [await makeQueue(), await makeQueue()];
     const types = Array.from({ length: 130 }, (_, index) => String(index));
     for (const type of types)
-      await outbox.enqueue(pool, type.endsWith('7') ? second : first, {
+      await outbox.enqueue(shop().writer, type.endsWith('7') ? second : first, {
         type,
         threadId: first,
         payload: null,
@@ -110,16 +159,21 @@ describe('An outbox', () => {
   });
 
   it('holds back only the thread of a refused task, until Spool accepts it or it is discarded', async () => {
-    const { pool, outbox, client } = shop();
+    const { outbox, client } = shop();
     const queue = await makeQueue();
     const flush = (refusedRetryMs: number) =>
       outbox.relay({ client, refusedRetryMs, logger: makeLogger() }).flush();
     await client.tasks.enqueue(queue, { payload: 0, dedupKey: 'taken', dedupWindowMs: 3_600_000 });
-    await outbox.enqueue(pool, queue, { type: 'conflict', threadId: 'ann', payload: 1, dedupKey: 'taken' });
-    await outbox.enqueue(pool, queue, { type: 'behind', threadId: 'ann', payload: 1 });
+    await outbox.enqueue(shop().writer, queue, {
+      type: 'conflict',
+      threadId: 'ann',
+      payload: 1,
+      dedupKey: 'taken',
+    });
+    await outbox.enqueue(shop().writer, queue, { type: 'behind', threadId: 'ann', payload: 1 });
     await flush(3_600_000);
-    await outbox.enqueue(pool, queue, { type: 'other', threadId: 'Ann', payload: 1 });
-    await outbox.enqueue(pool, 'later', { type: 'early', threadId: 'Ann', payload: 1 });
+    await outbox.enqueue(shop().writer, queue, { type: 'other', threadId: 'Ann', payload: 1 });
+    await outbox.enqueue(shop().writer, 'later', { type: 'early', threadId: 'Ann', payload: 1 });
     await flush(1);
     expect(await outbox.status()).toMatchObject({ pending: 3, refused: 2 });
     const refused = await outbox.refused();
@@ -138,19 +192,20 @@ describe('An outbox', () => {
   });
 
   it('holds back only the rows of a full queue and their threads, and does not send each of them', async () => {
-    const { pool, outbox, client } = shop();
+    const { outbox, client } = shop();
     const [full, open] = [await makeQueue('mail'), await makeQueue('Mail')];
     await client.queues.patch(full, { limits: { maxLive: 1 } });
     const stored = { payload: 0, dedupKey: 'stored', dedupWindowMs: 3_600_000 };
     await client.tasks.enqueue(full, stored);
-    await outbox.enqueue(pool, full, { payload: 0, dedupKey: stored.dedupKey });
+    await outbox.enqueue(shop().writer, full, { payload: 0, dedupKey: stored.dedupKey });
     for (const [threadId, flood] of [
       ['near', 1],
       ['far', 210],
     ] as const) {
-      for (let payload = 0; payload < flood; payload += 1) await outbox.enqueue(pool, full, { payload });
+      for (let payload = 0; payload < flood; payload += 1)
+        await outbox.enqueue(shop().writer, full, { payload });
       for (const type of 'abc')
-        await outbox.enqueue(pool, type === 'b' ? full : open, { type, threadId, payload: 1 });
+        await outbox.enqueue(shop().writer, type === 'b' ? full : open, { type, threadId, payload: 1 });
     }
     const [logger, send] = [makeLogger(), jest.fn(fetch)];
     const relay = outbox.relay({ client: client.child({ fetch: send }), logger });
@@ -171,9 +226,10 @@ describe('An outbox', () => {
   it.each([200, 401, 403, 404, 413])(
     'keeps its rows unmarked while a gateway responds with %p',
     async (status) => {
-      const { pool, outbox, client } = shop();
+      const { outbox, client } = shop();
       const queue = await makeQueue();
-      for (const type of 'abc') await outbox.enqueue(pool, queue, { type, threadId: queue, payload: null });
+      for (const type of 'abc')
+        await outbox.enqueue(shop().writer, queue, { type, threadId: queue, payload: null });
       const behindGateway = client.child({
         fetch: () => Promise.resolve(new Response('<html>', { status })),
       });
@@ -190,12 +246,16 @@ describe('An outbox', () => {
   it.each([200, 400, 401, 406, 413, 429, 500, 503])(
     'holds back only the thread of a row whose body gets a %p from a gateway',
     async (status) => {
-      const { pool, outbox, client } = shop();
+      const { outbox, client } = shop();
       const queue = await makeQueue();
       const other = freshName('thread');
       for (const type of 'abc') {
-        await outbox.enqueue(pool, queue, { type, threadId: queue, payload: type === 'b' && '<script>' });
-        await outbox.enqueue(pool, queue, { type, threadId: other, payload: null });
+        await outbox.enqueue(shop().writer, queue, {
+          type,
+          threadId: queue,
+          payload: type === 'b' && '<script>',
+        });
+        await outbox.enqueue(shop().writer, queue, { type, threadId: other, payload: null });
       }
       const behindGateway = client.child({
         fetch: async (address, init) =>
@@ -217,7 +277,7 @@ describe('An outbox', () => {
 
   it('refuses options out of range, and a task that is not safe to send twice', async () => {
     await expect(
-      shop().outbox.enqueue(shop().pool, 'orders', { payload: 1, dedupMode: 'replace' }),
+      shop().outbox.enqueue(shop().writer, 'orders', { payload: 1, dedupMode: 'replace' }),
     ).rejects.toThrow('cannot replace');
     for (const options of [
       { table: 'a; DROP' },
@@ -260,9 +320,10 @@ describe('A kill between the commit of Spool and that of the outbox', () => {
   });
 
   it('of the database loses and repeats nothing', async () => {
-    const { server, pool, outbox, client } = shop();
+    const { server, outbox, client } = shop();
     const queue = await makeQueue();
-    for (const type of 'abc') await outbox.enqueue(pool, queue, { type, threadId: queue, payload: null });
+    for (const type of 'abc')
+      await outbox.enqueue(shop().writer, queue, { type, threadId: queue, payload: null });
     let sendings = 0;
     const killAfterFirst: CallMiddleware = async (_call, next) => {
       const response = await next();
