@@ -1,4 +1,10 @@
-import { exportContentTypes, routes, type Operation, type OperationPreview } from '@spool/contracts';
+import {
+  exportContentTypes,
+  routes,
+  traitsOf,
+  type Operation,
+  type OperationPreview,
+} from '@spool/contracts';
 import { SpoolConnectionError } from './errors.js';
 import type { BodyOf, CallOptions, JsonBody, QueryOf, Transport } from './transport.js';
 
@@ -80,6 +86,17 @@ export class DeadTasks {
 /** The action and filter of an operation, and its options. */
 export type NewOperation = Omit<BodyOf<typeof routes.createOperation>, 'dryRun'>;
 
+/** JSON leaves an undefined member out, so such a filter would select more than it seems to. */
+const assertWholeFilter = ({ action, filter }: NewOperation): void => {
+  if (traitsOf(action).isFinal !== true) return;
+  for (const [name, value] of Object.entries({ ...filter })) {
+    if (value === undefined || value === null)
+      throw new TypeError(
+        `"${action}" cannot be undone, and "${name}" of its filter has no value. Give it a value, or leave it out.`,
+      );
+  }
+};
+
 /**
  * Bulk changes of tasks and threads, which Spool carries out in the background.
  *
@@ -88,8 +105,13 @@ export type NewOperation = Omit<BodyOf<typeof routes.createOperation>, 'dryRun'>
 export class Operations {
   constructor(private readonly transport: Transport) {}
 
-  /** Starts an operation on everything that matches the filter now. Follow its progress with {@link get}. */
+  /**
+   * Starts an operation on everything that matches the filter now. Follow its progress with {@link get}.
+   *
+   * @throws {TypeError} If the action cannot be undone, and a member of the filter is undefined or null.
+   */
   async create(operation: NewOperation, options?: CallOptions): Promise<Operation> {
+    assertWholeFilter(operation);
     const response = await this.transport.call(routes.createOperation, { body: operation }, options);
     if ('threads' in response) throw new Error('Spool returned a preview instead of an operation.');
     return response;
