@@ -33,13 +33,13 @@ interface Configurable<Settings> {
 const hasCode = (error: unknown, ...codes: SpoolProblem['code'][]): boolean =>
   error instanceof SpoolProblem && codes.includes(error.code);
 
-/** Creates or updates one queue or schedule, and is safe to repeat. Returns true only if it changed an existing one. */
+/** Creates or updates one queue or schedule, and is safe to repeat. Returns the settings that it changed in an existing one. */
 const apply = async <Settings>(
   calls: Configurable<Settings>,
   name: string,
   settings: Settings,
   options: CallOptions,
-): Promise<boolean> => {
+): Promise<string[]> => {
   // Always call both `get` and `put`. If the API key lacks the scope for either call, the first deploy then fails,
   // rather than some later one.
   const found = await calls.get(name, options).catch((error: unknown) => {
@@ -48,7 +48,7 @@ const apply = async <Settings>(
   });
   try {
     await calls.put(name, settings, { ...options, condition: { onlyCreate: true } });
-    return false;
+    return [];
   } catch (error) {
     // `precondition_failed` means that the queue or schedule exists, so go on to update it. Do the same if it exists
     // and validation failed: some settings, such as a rate's `burst`, are valid only when merged with the stored ones.
@@ -56,7 +56,7 @@ const apply = async <Settings>(
     if (!mayBePartial && !hasCode(error, 'precondition_failed')) throw error;
   }
   const changed = differences(settings, found ?? (await calls.get(name, options)));
-  if (changed.length === 0) return false;
+  if (changed.length === 0) return [];
   // Responses hide secrets and redact payloads, so those values can look different when they are not. Ask Spool which
   // of them are unchanged.
   const same = await calls.check(name, { configuration: settings }, options).then(
@@ -66,9 +66,9 @@ const apply = async <Settings>(
       throw error;
     },
   );
-  if (changed.every((pointer) => same.includes(pointer.toLowerCase()))) return false;
-  await calls.patch(name, settings, options);
-  return true;
+  const differing = changed.filter((pointer) => !same.includes(pointer.toLowerCase()));
+  if (differing.length > 0) await calls.patch(name, settings, options);
+  return differing;
 };
 
 /** Sorts the queues so that a queue that receives dead tasks is created before the queues that forward them. */
@@ -125,11 +125,11 @@ export const applyDeclarations = async (
     throw new TypeError('Declare queues and schedules by name, such as { queues: { orders: {} } }.');
   const deadline = new Deadline(timeoutMs, signal);
   const options = { ...rest, signal: deadline.signal };
-  const declare = async (subject: string, act: () => Promise<boolean>): Promise<void> => {
-    const isChanged = await throughOutage(deadline, act).catch((error: unknown) => {
+  const declare = async (subject: string, act: () => Promise<string[]>): Promise<void> => {
+    const settings = await throughOutage(deadline, act).catch((error: unknown) => {
       throw naming(subject, error);
     });
-    if (isChanged) logger.info({}, `The ${subject} is changed to its declared settings.`);
+    if (settings.length > 0) logger.info({ settings }, `The ${subject} is changed to its declared settings.`);
   };
   try {
     for (const [name, settings] of inCreationOrder(queues))

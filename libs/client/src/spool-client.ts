@@ -87,8 +87,8 @@ export class SpoolClient {
 
   /**
    * Creates the queues and schedules that are missing. In existing queues and schedules, it changes only the settings
-   * that you name, so an operator's pause or rate limit stays. It deletes nothing. Several processes can call it at
-   * once. The API key needs the scopes `admin` and `read`.
+   * that you name, and keeps a pause. If an operator has changed a setting that you name, it sets that setting back, and
+   * tells the `logger`. It deletes nothing. Several processes can call it at once. The API key needs the scopes `admin` and `read`.
    *
    * @throws {SpoolProblem} if Spool refuses a declaration. The declarations before it stay applied.
    * @throws {SpoolTimeoutError} if Spool is down for the whole `timeoutMs`, which covers all declarations together.

@@ -7,7 +7,13 @@ import {
   type OnModuleInit,
 } from '@nestjs/common';
 import { ModuleRef, ModulesContainer } from '@nestjs/core';
-import { SpoolClient, SpoolProblem, SpoolTimeoutError } from '@spool/client';
+import {
+  SpoolClient,
+  SpoolProblem,
+  SpoolTimeoutError,
+  type CallOptions,
+  type Declarations,
+} from '@spool/client';
 import { afterBootstrap } from './bootstrap.js';
 import { loggerOf } from './logger.js';
 import { optionsToken, type SpoolModuleOptions } from './module-options.js';
@@ -42,6 +48,12 @@ export class SpoolDeclarations implements OnModuleInit, OnApplicationBootstrap, 
     else this.#waiting.push(act);
   }
 
+  /** Applies declarations. A change goes to Nest's log, unless the module has a `logger`. */
+  declare(declarations: Declarations, options?: CallOptions): Promise<void> {
+    const logger = ('logger' in this.options ? this.options.logger : undefined) ?? this.#logger;
+    return this.client.child({ logger }).declare(declarations, options);
+  }
+
   async onModuleInit(): Promise<void> {
     try {
       await this.#apply({ timeoutMs: startWaitMs });
@@ -68,8 +80,7 @@ export class SpoolDeclarations implements OnModuleInit, OnApplicationBootstrap, 
 
   async #apply(limit: { readonly timeoutMs?: number } = {}): Promise<void> {
     const { declare } = this.options;
-    if (declare !== undefined)
-      await this.client.declare(declare, { ...limit, signal: this.#stopping.signal });
+    if (declare !== undefined) await this.declare(declare, { ...limit, signal: this.#stopping.signal });
   }
 
   async #retry(): Promise<void> {

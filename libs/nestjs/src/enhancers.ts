@@ -1,5 +1,5 @@
 /** Nest applies guards, interceptors, pipes and filters only to its own kinds of handler, such as routes. */
-import { listAt, memberOf } from './marks.js';
+import { listAt, memberOf, methodNamesOf } from './marks.js';
 
 /** The keys under which Nest's decorators keep their arguments. */
 const decoratorsByKey = {
@@ -21,23 +21,50 @@ const hasParameterPipe = (type: object, method: string): boolean =>
     ({ pipes = [] }) => pipes.length > 0,
   );
 
-/** A warning for a processor's class, and for each of these methods, that has a decorator without effect. */
-export const enhancerWarningsOf = (
+/** A guard or a pipe that does not run would let a task through unchecked. */
+const checks = new Set(['@UseGuards', '@UsePipes', 'the pipe of a parameter']);
+
+const metadataKeysOf = (prototype: object, method: string): string[] => {
+  const member = memberOf(prototype, method);
+  if (typeof member !== 'function') return [];
+  return [...Reflect.getMetadataKeys(member), ...Reflect.getMetadataKeys(prototype, method)].map(String);
+};
+
+/** Whether a method is also a route, a resolver, or a handler of a gateway or a microservice. */
+const isServedByNest = (prototype: object, method: string): boolean =>
+  metadataKeysOf(prototype, method).some((key) => /^(path$|graphql:|websockets:|microservices:)/.test(key));
+
+/** Any library can give its own kind of handler the enhancers of the class, so any decorator on another method counts. */
+const mayServeOthers = (prototype: object, methods: readonly string[]): boolean =>
+  methodNamesOf(prototype).some((method) =>
+    methods.includes(method)
+      ? isServedByNest(prototype, method)
+      : metadataKeysOf(prototype, method).some((key) => !key.startsWith('design:')),
+  );
+
+/**
+ * Finds the decorators without effect on a processor's class and on these methods. Throws for a guard or a pipe that
+ * can only be meant for the worker, and returns a warning for each of the others.
+ */
+export const checkEnhancers = (
   type: { readonly name: string; readonly prototype: object },
   methods: readonly string[],
 ): string[] =>
   [
-    { place: type.name, ignored: decoratorsOf(type) },
+    { place: type.name, ignored: decoratorsOf(type), isShared: mayServeOthers(type.prototype, methods) },
     ...[...new Set(methods)].map((method) => ({
       place: `${type.name}.${method}`,
       ignored: [
         ...decoratorsOf(memberOf(type.prototype, method)),
         ...(hasParameterPipe(type, method) ? ['the pipe of a parameter'] : []),
       ],
+      isShared: isServedByNest(type.prototype, method),
     })),
   ]
     .filter(({ ignored }) => ignored.length > 0)
-    .map(
-      ({ place, ignored }) =>
-        `The worker ignores ${ignored.join(' and ')} on ${place}. To wrap a handler, use the option "middleware" of @Processor.`,
-    );
+    .map(({ place, ignored, isShared }) => {
+      const found = `${ignored.join(' and ')} on ${place}. To wrap a handler, use the option "middleware" of @Processor.`;
+      if (!isShared && ignored.some((one) => checks.has(one)))
+        throw new Error(`A worker cannot apply ${found}`);
+      return `The worker ignores ${found}`;
+    });

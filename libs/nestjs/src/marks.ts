@@ -57,6 +57,8 @@ const ownersOf = (prototype: object | null): Map<string, object> => {
   return owners;
 };
 
+export const methodNamesOf = (prototype: object): string[] => [...ownersOf(prototype).keys()];
+
 /** The value of a member, without a call of its getter. */
 export const memberOf = (target: object, name: string): unknown =>
   Reflect.getOwnPropertyDescriptor(ownersOf(target).get(name) ?? target, name)?.value;

@@ -35,9 +35,9 @@ export interface SpoolOutboxOptions extends OutboxOptions {
   /** Creates the table at the start, unless it exists. By default, your own migration creates it. */
   readonly createTable?: boolean;
   /**
-   * `true`, or the options of a relay, runs a relay in this process. The relay sends the committed tasks to Spool,
-   * and every replica of your application can run one. The API key then needs the scope `enqueue`, and the relay
-   * warns at the start if the key lacks it. By default, no relay runs.
+   * The options of the relay, which sends the committed tasks to Spool. Every replica of your application runs one,
+   * unless this is `false`, as when `spool relay` runs elsewhere. The API key needs the scope `enqueue`, and the relay
+   * warns at the start if the key lacks it.
    */
   readonly relay?: boolean | Omit<RelayOptions, 'client'>;
 }
@@ -55,8 +55,11 @@ export type SpoolModuleOptions = (SpoolClientOptions | { readonly client: SpoolC
      */
     readonly workers?: WorkerDefaults | false;
     /**
-     * The queues and schedules that `SpoolClient.declare` applies at each start. An operator's pause or rate limit
-     * survives a restart. If Spool refuses a declaration, the application does not start. If Spool is down, the
+     * The queues and schedules that `SpoolClient.declare` applies at each start. A pause survives a restart, and so
+     * do the settings that you do not name. If an operator has changed a setting that you name, the start sets it back
+     * and logs that.
+     *
+     * If Spool refuses a declaration, the application does not start. If Spool is down, the
      * application starts after 5 seconds, and applies the declarations when Spool is back.
      *
      * The API key needs the scopes `admin` and `read`. To keep `admin` away from your replicas, leave this option

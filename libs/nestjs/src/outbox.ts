@@ -55,7 +55,7 @@ export class SpoolRelay implements OnApplicationBootstrap, OnModuleDestroy {
     @Inject(SpoolClient) private readonly client: SpoolClient,
     @Inject(ModuleRef) private readonly moduleRef: ModuleRef,
   ) {
-    const relay = options === undefined || 'enqueue' in options ? false : (options.relay ?? false);
+    const relay = options === undefined || 'enqueue' in options ? false : (options.relay ?? true);
     const relayOptions = typeof relay === 'boolean' ? {} : relay;
     this.#logger = relayOptions.logger ?? loggerOf('SpoolRelay');
     if (relay !== false) this.#relay = outbox.relay({ ...relayOptions, logger: this.#logger, client });

@@ -14,8 +14,8 @@ export interface QueueRegistration {
   /** The result of `defineJobs`. Without it, the queue is a `JobQueue` that accepts any type and payload. */
   readonly jobs?: { queue(client: SpoolClient, name: string): object };
   /**
-   * Creates the queue at each start, or replaces all its settings, also those that an operator has made. The module's
-   * option `declare` keeps those. The key needs the scope `admin`, and Spool must be reachable.
+   * Declares the queue at each start: creates it, or changes only the settings that you name. The key needs the
+   * scopes `admin` and `read`. Unlike with the module's option `declare`, the start fails if Spool stays down.
    */
   readonly configuration?: Parameters<Queues['put']>[1];
 }
@@ -24,9 +24,9 @@ const anyJobs = defineJobs({}, { validate: 'none' });
 
 const queueProvider = ({ name, jobs = anyJobs, configuration }: QueueRegistration): Provider => ({
   provide: getQueueToken(name),
-  inject: [SpoolClient],
-  useFactory: async (client: SpoolClient) => {
-    if (configuration !== undefined) await client.queues.put(name, configuration);
+  inject: [SpoolClient, SpoolDeclarations],
+  useFactory: async (client: SpoolClient, declarations: SpoolDeclarations) => {
+    if (configuration !== undefined) await declarations.declare({ queues: { [name]: configuration } });
     return jobs.queue(client, name);
   },
 });
@@ -59,12 +59,12 @@ class SpoolQueuesModule {}
     SpoolRelay,
     SpoolHealthIndicator,
   ],
-  exports: [SpoolClient, SpoolOutbox, SpoolWorkers, SpoolHealthIndicator],
+  exports: [SpoolClient, SpoolOutbox, SpoolWorkers, SpoolDeclarations, SpoolHealthIndicator],
 })
 export class SpoolModule extends ConfigurableModule {
   /**
    * Provides queues to `@InjectQueue`. Import it in each module that enqueues directly. It creates a queue only if
-   * you pass `configuration`, and the module's option `declare` is the better way to do that.
+   * you pass `configuration`.
    */
   static registerQueue(...queues: readonly QueueRegistration[]): DynamicModule {
     const providers = queues.map(queueProvider);

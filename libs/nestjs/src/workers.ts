@@ -4,7 +4,7 @@ import { ContextIdFactory, DiscoveryService, ModuleRef, ModulesContainer } from 
 import { SpoolClient, Worker, type HandlersByType, type Logger, type TimedHandler } from '@spool/client';
 import { afterBootstrap, beforeShutdown, beforeWaits } from './bootstrap.js';
 import { SpoolDeclarations } from './declarations.js';
-import { enhancerWarningsOf } from './enhancers.js';
+import { checkEnhancers } from './enhancers.js';
 import { loggerOf } from './logger.js';
 import { markedMethodsOf, marksOf, memberOf, type Metadata } from './marks.js';
 import { optionsToken, type SpoolModuleOptions } from './module-options.js';
@@ -152,7 +152,7 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
     });
     for (const { method, metadata } of methodsWith('spool:event', type)) worker.on(metadata, bind(method));
     const methods = [...methodsWith('spool:task', type), ...methodsWith('spool:event', type)];
-    for (const warning of enhancerWarningsOf(
+    for (const warning of checkEnhancers(
       type,
       methods.map(({ method }) => method),
     ))

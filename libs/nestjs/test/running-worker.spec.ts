@@ -3,6 +3,8 @@ import {
   Body,
   Module,
   ParseIntPipe,
+  Post,
+  SetMetadata,
   Scope,
   UseFilters,
   UseGuards,
@@ -11,7 +13,7 @@ import {
   type INestApplicationContext,
   type Provider,
 } from '@nestjs/common';
-import { NestFactory } from '@nestjs/core';
+import { APP_GUARD, APP_PIPE, NestFactory } from '@nestjs/core';
 import { Worker, type SpoolClient, type TaskDeath } from '@spool/client';
 import { MemorySpool } from '@spool/client/testing';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
@@ -216,17 +218,41 @@ describe('A processor', () => {
     expect(lines.error).toEqual([`Task ${id} of queue mails died of LAZY_RESULT.`]);
   });
 
-  it('warns at the start of each guard, interceptor, pipe and filter', async () => {
-    @UseGuards({ canActivate: () => false })
-    class Guarded {}
+  const guard = { canActivate: () => false };
+
+  it.each([
+    ['@UseGuards on Checked.', (type) => UseGuards(guard)(type)],
+    ['@UseGuards on Checked.', (type) => UseGuards(guard)(Object.getPrototypeOf(type))],
+    [
+      '@UsePipes on Checked.send.',
+      ({ prototype }) => UsePipes(ParseIntPipe)(prototype, 'send', { value: prototype.send }),
+    ],
+    ['the pipe of a parameter on Checked.send.', ({ prototype }) => Body(ParseIntPipe)(prototype, 'send', 0)],
+  ])('refuses the start for %s', async (what, decorate) => {
+    class Base {}
     @Processor('mails')
-    class Enhanced extends Guarded {
+    class Checked extends Base {
+      @OnTask()
+      @SetMetadata('roles', ['admin'])
+      send() {}
+
+      helper() {}
+    }
+    decorate(Checked);
+    await expect(start([Checked], newSpool().client)).rejects.toThrow(`A worker cannot apply ${what}`);
+  });
+
+  it('only warns of interceptors, filters, and checks that may belong to another kind of handler', async () => {
+    @Processor('mails')
+    @UseGuards(guard)
+    class Enhanced {
       @OnTask('a')
       @OnTask('b')
       @UseInterceptors({ intercept: (_, next) => next.handle() })
       @UseFilters({ catch: () => undefined })
       send() {}
 
+      @Post()
       @UsePipes(ParseIntPipe)
       @OnTask('c')
       print(@Body(ParseIntPipe) _copies: unknown) {}
@@ -234,7 +260,11 @@ describe('A processor', () => {
       @OnTask('d')
       plain() {}
     }
-    const { app, lines } = await start([Enhanced, Mailer], newSpool().client);
+    const globals = [
+      { provide: APP_GUARD, useValue: guard },
+      { provide: APP_PIPE, useValue: new ParseIntPipe() },
+    ];
+    const { app, lines } = await start([Enhanced, Mailer, ...globals], newSpool().client);
     await app.close();
     expect(lines.warn).toEqual(
       [

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
-import { Module, type INestApplicationContext, type Provider } from '@nestjs/common';
+import { Logger, Module, type INestApplicationContext, type Provider } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { MemorySpool } from '@spool/client/testing';
 import {
@@ -61,6 +61,17 @@ describe('The option declare', () => {
     expect(memory.tasks()).toMatchObject([{ maxAttempts: 2, result: 'written' }]);
   });
 
+  it("logs that it sets an operator's limit back", async () => {
+    const { client } = new MemorySpool({ queues: { reports: { limits: { maxInProgress: 1 } } } });
+    const log = jest.spyOn(Logger.prototype, 'log');
+    await start({ client, declare: { queues: { reports: { limits: { maxInProgress: 9 } } } } });
+    expect(log).toHaveBeenCalledWith({
+      message: 'The queue "reports" is changed to its declared settings.',
+      settings: ['/limits/maxInProgress'],
+    });
+    log.mockRestore();
+  });
+
   it('fails the start if Spool refuses it', async () => {
     const options = { client: new MemorySpool().client, declare: { schedules: declare.schedules } };
     await expect(start(options)).rejects.toThrow('Cannot declare the schedule "nightly"');
@@ -106,14 +117,21 @@ describe('The option declare', () => {
 describe('The option outbox', () => {
   const { client } = new MemorySpool();
 
-  it('writes in the given transaction, and neither creates the table nor relays unless asked', async () => {
+  it('writes in the given transaction, creates no table unless asked, and runs no relay if that is turned off', async () => {
     const [driver, transaction] = [makeDriver(), {}];
-    const app = await start({ client, outbox: { driver, table: 'sent' } });
+    const app = await start({ client, outbox: { driver, table: 'sent', relay: false } });
     await app.get(SpoolOutbox).enqueue(transaction, 'reports', { payload: 1 });
     expect(driver.write.mock.calls).toEqual([
       [expect.stringContaining('INTO sent'), expect.anything(), transaction],
     ]);
     expect(driver.read).not.toHaveBeenCalled();
+  });
+
+  it('runs the relay by default', async () => {
+    const driver = makeDriver();
+    await start({ client, outbox: { driver } });
+    while (driver.read.mock.calls.length === 0) await pause(5);
+    expect(driver.read.mock.calls[0][0]).toContain('spool_outbox');
   });
 
   it('ends the round of the relay before the database closes', async () => {

@@ -269,7 +269,8 @@ describe('The start of an application', () => {
     await expect(mails.enqueueAndWait('fax', null)).rejects.toThrow('No template');
   });
 
-  it('configures a queue on request, and starts no worker with workers: false', async () => {
+  it('declares a queue on request, and starts no worker with workers: false', async () => {
+    await spool.client.queues.patch('mails', { retryOrder: 'block' });
     const queue = SpoolModule.registerQueue({ name: 'mails', configuration: { maxAttempts: 9 } });
     const { app, mails } = await start(
       [Mailer],
@@ -277,6 +278,7 @@ describe('The start of an application', () => {
       queue,
     );
     expect(await mails.enqueue('fax', null)).toMatchObject({ maxAttempts: 9 });
+    expect(await spool.client.queues.get('mails')).toMatchObject({ retryOrder: 'block' });
     expect(app.get(SpoolWorkers).all).toEqual([]);
   });
 });
