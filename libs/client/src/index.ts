@@ -28,6 +28,7 @@ export {
   defineJobs,
   JobFailedError,
   JobQueue,
+  JobResultError,
   JobValidationError,
   type JobDefinition,
   type JobDefinitions,

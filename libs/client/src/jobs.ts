@@ -157,6 +157,21 @@ export class JobFailedError extends Error {
   }
 }
 
+/** The task that you waited for has completed, but its result could not be stored. Do not enqueue it again. */
+export class JobResultError extends Error {
+  static {
+    brand(this, 'JobResultError');
+  }
+
+  override readonly name = 'JobResultError';
+  /** The id of the awaited task, if `waitFor` or `enqueueAndWait` threw this error. */
+  declare readonly taskId?: string;
+
+  constructor(readonly task: Task) {
+    super(`Task ${task.id} has completed, but its result is missing. ${task.resultError}`);
+  }
+}
+
 /**
  * Converts a value to JSON and back, so that the writer validates what the reader will get. A schema that JSON cannot
  * satisfy, such as `z.date()`, then fails early, in the writer.
@@ -233,7 +248,10 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     if (this.#validatesInProducer && isRecord(task)) await this.#checkNext(task);
   }
 
-  /** The result of a task that has ended. Rejects with a JobFailedError unless it is COMPLETED. */
+  /**
+   * The result of a task that has ended. Rejects with a JobFailedError unless it is COMPLETED, and with a
+   * JobResultError if its result could not be stored.
+   */
   resultOf<Type extends TypeOf<Definitions>>(
     type: Type,
     task: Task,
@@ -242,6 +260,7 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     if (task.type !== type)
       throw new RangeError(`Task ${task.id} has the type "${task.type}", not "${type}".`);
     if (task.state !== 'COMPLETED') throw new JobFailedError(task);
+    if (task.resultError !== undefined) throw new JobResultError(task);
     return this.#validatesInProducer ? this.#parse(type, 'result', task.result) : valueOf(task.result);
   }
 
@@ -398,7 +417,7 @@ export class JobQueue<Definitions extends JobDefinitions = JobDefinitions> {
     return this.client.tasks.enqueueJoin(this.name, tasks, join, options);
   }
 
-  /** Enqueues a job and returns its result. Rejects with a JobFailedError if the task ends without completing. */
+  /** Enqueues a job, and waits for its result as {@link waitFor} does. */
   async enqueueAndWait<Type extends TypeOf<Definitions>>(
     type: Type,
     payload: ValueOf<Definitions[Type], 'payload', 'input'>,
@@ -410,7 +429,10 @@ export class JobQueue<Definitions extends JobDefinitions = JobDefinitions> {
     return namingTask(ended.id, this.jobs.resultOf(type, ended));
   }
 
-  /** Waits for the result of a job. Rejects with a JobFailedError if the task ends without completing. */
+  /**
+   * Waits for the result of a job. Rejects with a JobFailedError if the task ends without completing, and with a
+   * JobResultError if it has completed but its result could not be stored.
+   */
   async waitFor<Type extends TypeOf<Definitions>>(
     type: Type,
     id: string,

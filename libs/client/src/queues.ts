@@ -1,4 +1,6 @@
 import { routes } from '@spool/contracts';
+import { SpoolProblem } from './errors.js';
+import { isRecord } from './json.js';
 import type { BodyOf, CallOptions, JsonBody, QueryOf, Transport } from './transport.js';
 
 /**
@@ -13,28 +15,49 @@ export const conditionHeaders = (condition: PutCondition | undefined): Record<st
   return 'onlyCreate' in condition ? { 'if-none-match': '*' } : { 'if-match': `"${condition.onlyVersion}"` };
 };
 
+const hasNoSettings = (configuration: unknown): boolean =>
+  isRecord(configuration) && Object.values(configuration).every((value) => value === undefined);
+
+const hasCondition = (headers: object): boolean =>
+  Object.keys(headers).some((name) => /^if-(none-)?match$/i.test(name));
+
+const onProblem =
+  <Result>(code: SpoolProblem['code'], recover: () => Result) =>
+  (error: unknown): Result => {
+    if (error instanceof SpoolProblem && error.code === code) return recover();
+    throw error;
+  };
+
 /** Creates, configures, pauses and deletes queues. */
 export class Queues {
   constructor(private readonly transport: Transport) {}
 
   /**
    * Creates a queue, or replaces all its settings. Settings that you leave out get their defaults, so use
-   * {@link patch} to change only some.
+   * {@link patch} to change only some. Without settings and without a `condition`, an existing queue stays as it is.
    *
    * @throws {SpoolProblem} `precondition_failed` if `options.condition` does not hold.
    * @see `docs/reference/queue-settings.md`
    */
-  put(
+  async put(
     queue: string,
     configuration: BodyOf<typeof routes.putQueue> = {},
     options: CallOptions & { readonly condition?: PutCondition } = {},
   ) {
     const { condition, ...rest } = options;
     const headers = { ...conditionHeaders(condition), ...rest.headers };
-    return this.transport.call(
-      routes.putQueue,
-      { params: { queue }, body: configuration },
-      { ...rest, headers },
+    const send = (more: Record<string, string> = {}) =>
+      this.transport.call(
+        routes.putQueue,
+        { params: { queue }, body: configuration },
+        { ...rest, headers: { ...headers, ...more } },
+      );
+    if (!hasNoSettings(configuration) || hasCondition(headers)) return await send();
+    // A key with only the scope `admin` cannot read the queue, but an empty patch returns it too.
+    return await send(conditionHeaders({ onlyCreate: true })).catch(
+      onProblem('precondition_failed', () =>
+        this.get(queue, rest).catch(onProblem('forbidden', () => this.patch(queue, {}, rest))),
+      ),
     );
   }
 

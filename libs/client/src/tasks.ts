@@ -154,8 +154,10 @@ export class Tasks {
   }
 
   /**
-   * Waits until a task has ended, and returns the task. Check its `state`: a COMPLETED task has the `result`, but the
-   * call also resolves for a task that died or was cancelled. If the queue does not keep finished tasks, enqueue the
+   * Waits until a task has ended, and returns the task. Check its `state`: a COMPLETED task has the `result`, or a
+   * `resultError` that says why that is missing. The call also resolves for a task that died or was cancelled.
+   *
+   * If the queue does not keep finished tasks, enqueue the
    * task with `awaited: true`, so that its outcome is kept for you.
    *
    * The wait continues through outages, even with `retry: false`. It has no time limit unless you pass `timeoutMs` to

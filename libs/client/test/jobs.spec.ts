@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { z } from 'zod';
-import { defineJobs, JobValidationError, Worker, type Handlers } from '../src/index.js';
+import { defineJobs, JobResultError, JobValidationError, Worker, type Handlers } from '../src/index.js';
 import { MemorySpool } from '../src/testing/memory-spool.js';
 
 jest.setTimeout(120_000);
@@ -62,6 +62,22 @@ describe('A typed job', () => {
     expect(spool.tasks().map(({ state, attempt }) => `${state} ${attempt}`)).toEqual(
       types.map(() => 'ENQUEUED 1'),
     );
+  });
+
+  it('rejects its wait if it has completed without its result, while the plain wait returns the reason', async () => {
+    const { tasks } = spool.client;
+    const queue = jobs.queue(spool.client, 'orders');
+    const { id } = await queue.enqueue('ship', { on: '2026-01-01' });
+    const [{ leaseToken }] = (await tasks.dequeue('orders', { workerId: 'w' })).tasks;
+    await tasks.complete(id, { leaseToken, resultError: 'It is too large.' });
+
+    const failure = await queue.waitFor('ship', id).catch((error) => error);
+    expect(failure).toBeInstanceOf(JobResultError);
+    expect(failure).toMatchObject({
+      taskId: id,
+      message: `Task ${id} has completed, but its result is missing. It is too large.`,
+    });
+    expect(await tasks.waitFor(id)).toMatchObject({ state: 'COMPLETED', resultError: 'It is too large.' });
   });
 
   it('dies at once of an invalid payload or result', async () => {

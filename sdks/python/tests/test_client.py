@@ -91,6 +91,34 @@ def test_settings_and_limits(client, queue, rest):
             client.enqueue_batch(queue, map(NewTask, payloads))
 
 
+@pytest.mark.parametrize("settings", [None, {}])
+def test_a_put_without_settings_keeps_a_queue(client, queue, rest, settings):
+    client.put_queue(queue, settings)
+    client.put_queue(f"{queue}-new", settings)
+    assert rest.get(f"queues/{queue}").json()["maxAttempts"] == 1
+    assert rest.get(f"queues/{queue}-new").json()["maxAttempts"] == 5
+
+
+def test_an_irreversible_operation_refuses_none_in_its_filter(client, queue):
+    operation = {"action": "purge", "filter": {"queue": queue, "tag": None}}
+    with pytest.raises(SpoolError, match="/filter/tag"):
+        client.request("POST", "/v1/operations", operation)
+    operation = {"action": "purge", "filter": {"queue": queue}, "reason": "Test"}
+    assert client.request("POST", "/v1/operations", operation)["action"] == "purge"
+
+
+def test_a_wait_says_why_the_result_is_missing(client, queue, rest):
+    task_id = client.enqueue(queue, NewTask(1)).id
+    [task] = rest.post(f"queues/{queue}/dequeue", json={"workerId": "w"}).json()["tasks"]
+    outcome = {"leaseToken": task["leaseToken"], "resultError": "It is too large."}
+    rest.post(f"tasks/{task_id}/complete", json=outcome).raise_for_status()
+    with pytest.raises(SpoolError, match=r"has completed.*It is too large") as caught:
+        client.wait_for(task_id, timeout=30)
+    assert (caught.value.code, caught.value.task_id) == ("invalid_result", task_id)
+    assert client.wait_for(task_id, type(None), timeout=30) is None
+    assert client.get_task(task_id).result_error == "It is too large."
+
+
 def test_a_full_queue_refuses_a_task(client, queue):
     client.put_queue(queue, {"limits": {"maxLive": 1}})
     client.enqueue(queue, NewTask(1))

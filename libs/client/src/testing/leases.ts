@@ -244,6 +244,12 @@ const heldBy = (store: Store, { id, leaseToken }: Pick<CompleteItem, 'id' | 'lea
   });
 };
 
+const resultErrorOf = ({ result, resultError }: CompleteItem): string | undefined => {
+  if (result !== undefined || resultError === undefined) return undefined;
+  const { read } = new TextEncoder().encodeInto(resultError, new Uint8Array(limits.resultErrorBytes));
+  return resultError.slice(0, read);
+};
+
 const complete = (store: Store, item: CompleteItem): CompleteResult => {
   const { task, lease } = heldBy(store, item);
   const { nowMs } = store;
@@ -254,6 +260,7 @@ const complete = (store: Store, item: CompleteItem): CompleteResult => {
   task.outcomeByToken.set(lease.token, 'completed');
   task.state = 'COMPLETED';
   task.result = item.result;
+  task.resultError = resultErrorOf(item);
   task.end = { atMs: nowMs, keptUntilMs: nowMs + task.queue.configuration.retention.completedMs };
   return { id: task.id, status: 'ok', followUpIds, ...store.move(task, { kind: 'leaves', id: task.id }) };
 };

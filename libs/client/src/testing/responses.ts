@@ -63,6 +63,7 @@ export const toSummary = (store: Store, task: TaskRecord): TaskSummary => {
     expired: hasExpired(task) || undefined,
     finishedAt: end === null || state === 'DEAD' ? undefined : isoTime(end.atMs),
     error: (task.expiryError ?? task.history.at(-1)?.error) && lastErrorOf(task),
+    resultError: task.resultError,
     lease:
       lease === null
         ? undefined

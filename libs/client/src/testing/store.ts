@@ -128,6 +128,7 @@ export interface TaskRecord {
   firstToken: string | null;
   end: { readonly atMs: number; readonly keptUntilMs: number } | null;
   result?: string | undefined;
+  resultError?: string | undefined;
   followUpIds?: string[] | undefined;
   edit?: PayloadEdit;
 }

@@ -46,6 +46,25 @@ describe.each([
     expect(await client.schedules.get(name)).toMatchObject({ overlap: 'queue', jitterMs: 7, note: 'Audit' });
   });
 
+  it.each([undefined, {}, { maxAttempts: undefined }])(
+    'survive a put with the settings %j',
+    async (settings) => {
+      const { client, name, declared } = setUp();
+      expect(await client.queues.put(name, settings)).toMatchObject({ name, maxAttempts: 5 });
+      await client.declare(declared({ retryOrder: 'block' }));
+      const { version } = await client.queues.get(name);
+      expect(await client.queues.put(name, settings)).toMatchObject({
+        maxAttempts: 3,
+        retryOrder: 'block',
+        version,
+      });
+      expect(await client.queues.put(name, { lookahead: 1 })).toMatchObject({
+        maxAttempts: 5,
+        retryOrder: 'compete',
+      });
+    },
+  );
+
   it('write once for three replicas that start at once, and not again at a restart', async () => {
     const { client, name, declared } = setUp();
     const all = declared(
@@ -128,4 +147,11 @@ describe('Declarations', () => {
     await client.declare({ queues: { b: {} } });
     expect(await client.queues.get('b')).toMatchObject({ version: 1 });
   });
+});
+
+it('A put without settings needs only the scope admin', async () => {
+  const name = freshName('shop');
+  await makeClient().queues.put(name, { maxAttempts: 3 });
+  const { key } = await makeClient().apiKeys.create({ name, scopes: ['admin'] });
+  expect(await makeClient().child({ apiKey: key }).queues.put(name)).toMatchObject({ maxAttempts: 3 });
 });

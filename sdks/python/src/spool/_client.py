@@ -63,7 +63,8 @@ class Client(BaseClient):
     def put_queue(self, queue: str, settings: Mapping[str, object] | None = None) -> None:
         """Creates a queue, or replaces all its settings.
 
-        Pass a `QueueSettings`, so that a type checker sees a wrong setting.
+        Without settings, an existing queue stays as it is. Pass a `QueueSettings`, so that a type
+        checker sees a wrong setting.
 
         The key needs the scope `admin`.
         """
@@ -115,7 +116,9 @@ class Client(BaseClient):
 
         Raises:
             TaskFailedError: The task died or was cancelled.
-            SpoolError: With the code `wait_timeout`, the time is up. The task goes on.
+            SpoolError: With the code `wait_timeout`, the time is up. The task goes on. With the
+                code `invalid_result`, the task has completed, but its result is missing or does
+                not fit. Pass `type(None)` as the `result_type` if you need no result.
         """
         return run_blocking(self._producer.wait_for(task_id, result_type, timeout))
 

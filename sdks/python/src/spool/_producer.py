@@ -46,9 +46,13 @@ class Producer:
 
     async def put_queue(self, queue: str, settings: Mapping[str, object] | None) -> None:
         body = encode_whole(settings or {})
-        await self.repeat(
-            Call(f"queues/{_checks.queue(queue)}", body, lambda r: r.get("name", str), "PUT")
-        )
+        path = f"queues/{_checks.queue(queue)}"
+        condition = {} if settings else {"If-None-Match": "*"}
+        try:
+            await self.repeat(Call(path, body, lambda r: r.get("name", str), "PUT", condition))
+        except SpoolError as failure:
+            if failure.code != "precondition_failed":
+                raise
 
     async def enqueue(self, queue: str, task: NewTask) -> Enqueued:
         return await self._store(queue, "tasks", self._encode(queue, task), _enqueued)
@@ -112,6 +116,12 @@ class Producer:
                 f"Task {task_id} is {state}. {error.find('message', str) or ''}".strip(),
                 state=state,
                 error_type=error.find("type", str),
+            )
+        if "resultError" in task and annotation is not type(None):
+            reason = task.get("resultError", str)
+            raise SpoolError(
+                "invalid_result",
+                f"Task {task_id} has completed, but its result is missing. {reason}",
             )
         return read_result(self.codec, task_id, task, annotation)
 

@@ -48,6 +48,11 @@ class TaskSummary(TaskFields):
         return TaskError(error.find("type", str), error.find("message", str) or "")
 
     @property
+    def result_error(self) -> str | None:
+        """Why a completed task lacks its result, such as that the result was too large."""
+        return self._fields.find("resultError", str)
+
+    @property
     def finished_at(self) -> datetime | None:
         """When the task was completed, cancelled, restarted or forwarded."""
         return self._fields.time("finishedAt") if "finishedAt" in self._fields else None

@@ -51,7 +51,8 @@ class Memory:
                 final = body.child("join").find("task", dict)
                 return {"tasks": tasks, "join": final and self.store(queue, final)}
             case "PUT", "queues" | "schedules", name:
-                self._configurations[path] = body.members
+                if body.members or path not in self._configurations:
+                    self._configurations[path] = body.members
                 return {"name": name}
             case "GET", "queues" | "schedules", _:
                 return self._configurations[path]

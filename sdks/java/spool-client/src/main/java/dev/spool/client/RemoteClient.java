@@ -38,9 +38,17 @@ final class RemoteClient extends SpoolClient {
 
   @Override
   public void putQueue(String queue, Map<String, ?> settings) {
-    retries.send(
-        transport.request("PUT", "queues/" + Checks.queue(queue), settings),
-        response -> response.string("name"));
+    var request = transport.request("PUT", "queues/" + Checks.queue(queue), settings);
+    if (settings.isEmpty()) {
+      request.header("If-None-Match", "*");
+    }
+    try {
+      retries.send(request, response -> response.string("name"));
+    } catch (SpoolException e) {
+      if (!e.code().equals("precondition_failed")) {
+        throw e;
+      }
+    }
   }
 
   @Override

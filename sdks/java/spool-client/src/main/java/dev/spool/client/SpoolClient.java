@@ -36,7 +36,8 @@ public abstract class SpoolClient {
   /**
    * Creates a queue, or replaces all its settings. Pass {@link QueueSettings}, or a map with the
    * names of the REST API. Use a map for a nested setting, and a {@link Duration} or a number for
-   * milliseconds. The key needs the scope {@code admin}.
+   * milliseconds. Without settings, an existing queue stays as it is. The key needs the scope
+   * {@code admin}.
    */
   public abstract void putQueue(String queue, Map<String, ?> settings);
 
@@ -120,6 +121,8 @@ public abstract class SpoolClient {
    * @return the result, or null if the task has none
    * @throws TaskFailedException if the task died or was cancelled
    * @throws SpoolException with the code {@code wait_timeout} if the time is up. The task goes on.
+   *     With the code {@code invalid_result}, the task has completed, but its result is missing or
+   *     does not fit. Pass {@code Void.class} if you need no result.
    */
   public <R> @Nullable R waitFor(String taskId, Class<R> resultType, Duration timeout) {
     Checks.taskId(taskId);
@@ -230,6 +233,13 @@ public abstract class SpoolClient {
 
   @SuppressWarnings("unchecked") // Class.cast would refuse long.class.
   <R> @Nullable R resultOf(Json task, Class<R> type) {
+    if (task.has("resultError") && type != Void.class && type != void.class) {
+      throw new SpoolException(
+          "invalid_result",
+          0,
+          "The task has completed, but its result is missing. " + task.string("resultError"),
+          null);
+    }
     String json = task.raw("result");
     try {
       return json.equals("null") ? null : (R) codec.decode(json, type);

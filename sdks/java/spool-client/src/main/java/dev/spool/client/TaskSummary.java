@@ -35,6 +35,11 @@ public class TaskSummary extends TaskFields {
     return fields.find("error", Json.class).flatMap(error -> error.findString("message"));
   }
 
+  /** Why a task that has completed lacks its result, such as that the result was too large. */
+  public Optional<String> resultError() {
+    return fields.findString("resultError");
+  }
+
   @SuppressWarnings("unchecked") // Class.cast would refuse long.class.
   <V> Optional<V> decode(String json, Class<V> type) {
     return json.equals("null")

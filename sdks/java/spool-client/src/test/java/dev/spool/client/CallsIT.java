@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -236,6 +237,45 @@ class CallsIT extends WithSpool {
       assertThat(spool.findTasks(TaskQuery.byTag(queue).withStates(TaskState.COMPLETED)))
           .hasSize(runs);
     }
+  }
+
+  @Test
+  void keepsAQueueAtAPutWithoutSettings() {
+    spool.putQueue(queue, Map.of());
+    spool.putQueue(queue, new QueueSettings());
+    assertThat(call(rest.get("queues/" + queue)).number("maxAttempts", 0)).isEqualTo(1);
+    assertThat(call(rest.get("queues/" + newQueue(Map.of()))).number("maxAttempts", 0))
+        .isEqualTo(5);
+  }
+
+  record Filter(String queue, String tag) {}
+
+  @Test
+  void refusesNullInTheFilterOfAnIrreversibleOperation() {
+    var map = new HashMap<String, String>(Map.of("queue", queue));
+    map.put("tag", null);
+    for (Object filter : List.of(map, new Filter(queue, null))) {
+      var purge = Map.of("action", "purge", "filter", filter);
+      assertThatThrownBy(() -> spool.request("POST", "/v1/operations", purge, Void.class))
+          .hasMessageContainingAll("validation_failed", "/filter/tag");
+    }
+    var whole = Map.of("action", "purge", "filter", new Filter(queue, "old"));
+    assertThat(spool.request("POST", "/v1/operations", whole, String.class)).contains("purge");
+  }
+
+  @Test
+  void saysWhyAResultIsMissing() {
+    String id = spool.enqueue(queue, NewTask.of(1)).id();
+    Json task =
+        call(rest.post("queues/" + queue + "/dequeue", new Json().put("workerId", "w")))
+            .results("tasks", 1)
+            .get(0);
+    var outcome = new Json().put("leaseToken", task.members().get("leaseToken"));
+    call(rest.post("tasks/" + id + "/complete", outcome.put("resultError", "It is too large.")));
+    assertThatThrownBy(() -> spool.waitFor(id, String.class, LONG))
+        .hasMessageContainingAll("has completed", "It is too large.");
+    assertThat(spool.waitFor(id, Void.class, LONG)).isNull();
+    assertThat(spool.getTask(id).orElseThrow().resultError()).contains("It is too large.");
   }
 
   @Test
