@@ -4,53 +4,49 @@ import { printableError } from './printable-error.js';
 
 class QuotaError extends Error {
   readonly code = 'QUOTA';
-  readonly #left = 3;
+  readonly apiKey = 'hunter2';
+  readonly response = { status: 429, data: 'hunter2' };
 
-  get left() {
-    return this.#left;
+  toJSON() {
+    return { apiKey: this.apiKey };
   }
 
-  describe() {
-    return `${this.#left} left`;
+  [inspect.custom]() {
+    return this.apiKey;
   }
 }
 
-it('adds the messages to the JSON of an error, and changes nothing else', () => {
-  const error = new QuotaError('Exceeded.', { cause: new Error('429') });
-  const printable = printableError(error) as QuotaError;
+it('keeps the type, the message, the codes, the stack and the causes of an error, and nothing else', () => {
+  const cause = new AggregateError(['gone', { reason: 'Taken.', password: 'hunter2' }], 'All failed.');
+  const error = new QuotaError('Exceeded.', { cause });
+  const printable = printableError(error);
 
   expect(JSON.parse(JSON.stringify(printable))).toEqual({
+    type: 'QuotaError',
     message: 'Exceeded.',
     code: 'QUOTA',
-    causes: ['Error: 429'],
+    status: 429,
+    stack: error.stack,
+    cause: {
+      type: 'AggregateError',
+      message: 'All failed.',
+      stack: cause.stack,
+      errors: ['gone', { reason: 'Taken.', password: '[left out]' }],
+    },
   });
-  expect(printable).toBeInstanceOf(QuotaError);
-  expect([printable.left, printable.describe(), printable.stack]).toEqual([3, '3 left', error.stack]);
-  expect(inspect(printable)).toBe(inspect(error));
   expect(types.isNativeError(printable)).toBe(true);
-  expect(structuredClone(printable).message).toBe('Exceeded.');
-  expect(JSON.stringify(error)).toBe('{"code":"QUOTA"}');
+  expect(inspect(printable, { depth: 9 })).toMatch(/Exceeded.*QUOTA.*Taken/s);
+  expect(inspect(printable, { depth: 9, showHidden: true })).not.toContain('hunter2');
+  expect(printableError(printable)).toBe(printable);
 });
 
-it('lists only the text of a cause that is no error, because a logger could not redact its data', () => {
-  const row = new (class User {
-    password = 'hunter2';
-  })();
-  const error = new AggregateError(['gone', row, { password: row.password }, null], 'Failed.', {
-    cause: { message: 'Taken.', password: row.password },
-  });
-  expect(JSON.parse(JSON.stringify(printableError(error))).causes).toEqual(['Taken.', 'gone']);
+it('ends in a cycle of causes, and in a long list of them', () => {
+  const error = new AggregateError(Array.from({ length: 6_000 }, () => new Error('One.')));
+  error.cause = error;
+  const { cause, errors } = printableError(error);
+  expect([cause, errors.length, errors.at(-1)]).toEqual(['[left out]', 51, '[left out]']);
 });
 
-it('lists at most ten causes, also of a cycle', () => {
-  const error = new AggregateError(Array.from({ length: 30 }, () => new Error('One.')));
-  error.errors.unshift(error);
-  expect(JSON.parse(JSON.stringify(printableError(error))).causes).toHaveLength(10);
+it.each([undefined, null, 'text', 7])('returns %p as it is', (value) => {
+  expect(printableError(value)).toBe(value);
 });
-
-it.each([undefined, 'text', { message: 1 }, Object.assign(new Error('Hidden.'), { toJSON: () => 'Own.' })])(
-  'returns %p as it is',
-  (value) => {
-    expect(printableError(value)).toBe(value);
-  },
-);

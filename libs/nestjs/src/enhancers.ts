@@ -27,7 +27,7 @@ const checks = new Set(['@UseGuards', '@UsePipes', 'the pipe of a parameter']);
 const metadataKeysOf = (prototype: object, method: string): string[] => {
   const member = memberOf(prototype, method);
   if (typeof member !== 'function') return [];
-  return [...Reflect.getMetadataKeys(member), ...Reflect.getMetadataKeys(prototype, method)].map(String);
+  return [Reflect.getMetadataKeys(member), Reflect.getMetadataKeys(prototype, method)].flat().map(String);
 };
 
 /** Whether a method is also a route, a resolver, or a handler of a gateway or a microservice. */

@@ -1,7 +1,7 @@
 import { Logger as NestLogger } from '@nestjs/common';
 import { type LogFields, type Logger, printableError } from '@spool/client';
 
-/** Writes to Nest's log. The application may have put a logger behind it that prints no nested error, such as winston. */
+/** Writes to Nest's log. */
 export const loggerOf = (context: string): Logger => {
   const logger = new NestLogger(context);
   const at = (level: 'debug' | 'log' | 'warn' | 'error') => (fields: LogFields, message: string) =>

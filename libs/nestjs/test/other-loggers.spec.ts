@@ -83,10 +83,14 @@ it('nest-winston gets no password of a URL', async () => {
     cause: new Error('No redis://shop:hunter2@cache'),
   });
   const { err } = JSON.parse(await lineOf(withWinston(winston.format.json())(output), error));
-  expect(err).toEqual({ message: 'No amqp://shop:***@broker', causes: ['Error: No redis://shop:***@cache'] });
+  expect(err).toMatchObject({
+    message: 'No amqp://shop:***@broker',
+    cause: { message: 'No redis://shop:***@cache' },
+  });
+  expect(JSON.stringify(err)).not.toContain('hunter2');
 });
 
-it('nestjs-pino keeps the type, the stack and the fields of an error', async () => {
+it('nestjs-pino keeps the type, the stack and the code of an error', async () => {
   const error = Object.assign(new RangeError('Too far.'), { code: 'E_FAR' });
   const { err } = JSON.parse(await lineOf(pino, error));
   expect(err).toEqual({ type: 'RangeError', message: 'Too far.', stack: error.stack, code: 'E_FAR' });

@@ -229,14 +229,14 @@ describe('A processor', () => {
     ],
     ['the pipe of a parameter on Checked.send.', ({ prototype }) => Body(ParseIntPipe)(prototype, 'send', 0)],
   ])('refuses the start for %s', async (what, decorate) => {
-    class Base {}
+    class Base {
+      helper() {}
+    }
     @Processor('mails')
     class Checked extends Base {
       @OnTask()
       @SetMetadata('roles', ['admin'])
       send() {}
-
-      helper() {}
     }
     decorate(Checked);
     await expect(start([Checked], newSpool().client)).rejects.toThrow(`A worker cannot apply ${what}`);

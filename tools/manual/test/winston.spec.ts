@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { PassThrough } from 'node:stream';
 import { runInThisContext } from 'node:vm';
 import { expect, it } from '@jest/globals';
-import { printableError, Worker } from '@spool/client';
+import { Worker } from '@spool/client';
 import { MemorySpool } from '@spool/client/testing';
 import { codeOf } from '@spool/test-bed/support/manual.js';
 import { transformSync } from '@swc/core';
@@ -19,7 +19,7 @@ it("plain winston prints the reason through the guide's adapter, and no token", 
     swcrc: false,
     jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
   });
-  const fromWinston = runInThisContext(`(printableError) => ${code}`)(printableError);
+  const fromWinston = runInThisContext(`(${code})`);
   const { client } = new MemorySpool({ queues: { calls: { maxAttempts: 1 } } });
   await client.tasks.enqueue('calls', { payload: null });
   const worker = new Worker({
@@ -41,5 +41,5 @@ it("plain winston prints the reason through the guide's adapter, and no token", 
     message: 'Task 1 of queue calls died of Error.',
     taskId: '1',
   });
-  expect(last.err).toEqual({ message: 'Status 500.' });
+  expect(last.err).toEqual({ type: 'Error', message: 'Status 500.', stack: expect.any(String) });
 });

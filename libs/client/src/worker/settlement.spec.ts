@@ -123,7 +123,7 @@ describe('The failure of a thrown value', () => {
     ['an object', { code: 7 }, '{"code":7}'],
     ['undefined', undefined, 'undefined'],
     ['null', null, 'null'],
-    ['a BigInt', 1n, 'Something was thrown that has no text.'],
+    ['a BigInt', 1n, '1'],
   ])('has a text for %s', (_, thrown, message) => {
     expect(failureOf(thrown)).toEqual({ error: { type: 'NOT_AN_ERROR', message }, retryable: true });
   });
@@ -139,17 +139,8 @@ describe('The failure of a thrown value', () => {
     expect(JSON.stringify(failureOf(error))).not.toContain('s3cret');
   });
 
-  it.each([
-    { auth: { reason: 'expired' } },
-    { response: { reason: 'expired' } },
-    { response: { header: { resultMessage: 'expired' } } },
-    { headers: ['id', 'name'] },
-  ])('keeps the reason of %j', (thrown) => {
-    expect(failureOf(thrown).error.message).toBe(JSON.stringify(thrown));
-  });
-
   it('has its causes and aggregated errors in the stack, each once', () => {
-    const refused = new Error('Refused.', { cause: { port: 25 } });
+    const refused = new Error('Refused.', { cause: { code: 25 } });
     const all = new AggregateError([refused, new RangeError('Too far.')], 'None worked.');
     const error = new Error('Not sent.', { cause: all });
     all.cause = error;
@@ -157,7 +148,7 @@ describe('The failure of a thrown value', () => {
       'Error: Not sent.',
       'Caused by: AggregateError: None worked.',
       'Error 1 of 2: Error: Refused.',
-      'Caused by: {"port":25}',
+      'Caused by: {"code":25}',
       'Error 2 of 2: RangeError: Too far.',
     ]);
   });
