@@ -69,7 +69,7 @@ export type SpoolModuleOptions = (SpoolClientOptions | { readonly client: SpoolC
      * then run `spool schedules delete` with its name. Remove the handler only after that.
      */
     readonly declare?: Declarations | undefined;
-    /** Provides `SpoolOutbox`. A test can pass an existing outbox, such as that of a `MemorySpool`. */
+    /** Provides `SpoolOutbox`, and runs its relay. A test can pass an existing outbox, such as that of a `MemorySpool`. */
     readonly outbox?: SpoolOutboxOptions | Outbox<object> | undefined;
   };
 

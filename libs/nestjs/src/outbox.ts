@@ -42,6 +42,12 @@ export const outboxProvider: Provider = {
   },
 };
 
+/** An existing outbox gets a relay too, unless it is a mock that has none. */
+const relaySettingOf = (options: SpoolModuleOptions['outbox']) => {
+  if (options === undefined) return false;
+  return 'enqueue' in options ? typeof options.relay === 'function' : (options.relay ?? true);
+};
+
 /** Runs the relay from the end of the application's start until its shutdown begins, while the database is still open. */
 @Injectable()
 export class SpoolRelay implements OnApplicationBootstrap, OnModuleDestroy {
@@ -55,7 +61,7 @@ export class SpoolRelay implements OnApplicationBootstrap, OnModuleDestroy {
     @Inject(SpoolClient) private readonly client: SpoolClient,
     @Inject(ModuleRef) private readonly moduleRef: ModuleRef,
   ) {
-    const relay = options === undefined || 'enqueue' in options ? false : (options.relay ?? true);
+    const relay = relaySettingOf(options);
     const relayOptions = typeof relay === 'boolean' ? {} : relay;
     this.#logger = relayOptions.logger ?? loggerOf('SpoolRelay');
     if (relay !== false) this.#relay = outbox.relay({ ...relayOptions, logger: this.#logger, client });

@@ -2,6 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { Logger, Module, type INestApplicationContext, type Provider } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
+import { Outbox } from '@spool/client/outbox';
 import { MemorySpool } from '@spool/client/testing';
 import {
   OnTask,
@@ -127,9 +128,12 @@ describe('The option outbox', () => {
     expect(driver.read).not.toHaveBeenCalled();
   });
 
-  it('runs the relay by default', async () => {
+  it.each([
+    ['options', (driver) => ({ driver })],
+    ['an existing outbox', (driver) => new Outbox(driver)],
+  ])('runs the relay by default for %s', async (_, outboxOf) => {
     const driver = makeDriver();
-    await start({ client, outbox: { driver } });
+    await start({ client, outbox: outboxOf(driver) });
     while (driver.read.mock.calls.length === 0) await pause(5);
     expect(driver.read.mock.calls[0][0]).toContain('spool_outbox');
   });
