@@ -9,8 +9,12 @@ import { prepareBuild } from './build/prepare.mjs';
 const directory = fileURLToPath(new URL('..', import.meta.url));
 
 try {
-  const { values } = parseArgs({ options: { 'env-file': { type: 'string' } }, strict: false });
-  const file = values['env-file'] === undefined ? undefined : String(values['env-file']);
+  const { values } = parseArgs({
+    options: { 'env-file': { type: 'string', multiple: true } },
+    strict: false,
+  });
+  const [file, second] = values['env-file']?.map(String) ?? [];
+  if (second !== undefined) throw new Error('--env-file takes one value, and is given more than once.');
   const environment = withSettingsFile(process.env, { directory, file });
   process.exitCode = await runServer({ directory, environment }, (signal) =>
     prepareBuild(directory, { signal }),

@@ -12,7 +12,8 @@ for (const signal of ['SIGINT', 'SIGTERM'])
 
 try {
   const [file, ...rest] = process.argv.slice(2);
-  if (file === undefined || rest.length > 0) throw new Error('Usage: spool backup <file>');
+  if (file === undefined || file.startsWith('--') || rest.length > 0)
+    throw new Error('Usage: spool backup <file>');
   await backUp(databaseServerOf(readDatabaseConfig(process.env)), file, interruption.signal);
   process.stdout.write(`The backup is in ${file}.\n`);
 } catch (error) {

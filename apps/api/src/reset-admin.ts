@@ -8,9 +8,10 @@ import { messageOf } from './shared/error-message.js';
  * `node dist/reset-admin.js [username]`: gives an operator (by default `admin`) the administrator role and a new
  * password, and prints the password. It works on the database of DATABASE_URL.
  */
-const [username = 'admin'] = process.argv.slice(2);
+const [username = 'admin', ...rest] = process.argv.slice(2);
 
 try {
+  if (username.startsWith('--') || rest.length > 0) throw new Error('Usage: spool reset-admin [username]');
   const { password, isNew } = await withDatabase(
     databaseServerOf(readDatabaseConfig(process.env)),
     (database) => resetAdmin(database, username),

@@ -33,7 +33,8 @@ const warningsOfKeys = (server: DatabaseServer): Promise<string[]> =>
 
 try {
   const [file, ...rest] = process.argv.slice(2);
-  if (file === undefined || rest.length > 0) throw new Error('Usage: spool restore <file>');
+  if (file === undefined || file.startsWith('--') || rest.length > 0)
+    throw new Error('Usage: spool restore <file>');
   const server = databaseServerOf(readDatabaseConfig(process.env));
   const { createdAt, rows, skippedTables } = await restore(server, file);
   if (skippedTables.length > 0)

@@ -5,6 +5,7 @@ import type { CommandContext } from './context.js';
 import { endedEarly, usageError } from './errors.js';
 import { everyNumber, jsonOf, type KeepsNumber } from './exact-numbers.js';
 import { parseJson } from './input/json.js';
+import { RepeatableOption } from './option-checks.js';
 import { RelativeArgument } from './server-time.js';
 import { escapedJson, formatCounted, formatTime, ProgressBar, type Column } from './terminal.js';
 
@@ -44,8 +45,9 @@ export const timeArgument = (text: string): string | RelativeArgument => {
   return fromNow(sign === '-' ? -ms : ms);
 };
 
-/** Collects the values of an option that can be repeated. */
-export const repeatedArgument = (text: string, before: readonly string[] = []): string[] => [...before, text];
+/** An option that can be repeated, and gives the list of its values. */
+export const listOption = (flags: string, description: string): Option =>
+  new RepeatableOption(flags, description, (text, before: readonly string[] = []) => [...before, text]);
 
 /** Checks a JSON value. Pass it to {@link withKeptNumbers} once all options are known. */
 export const jsonArgument = (text: string): unknown => {

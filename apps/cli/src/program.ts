@@ -32,6 +32,7 @@ import {
   type ExitCode,
 } from './errors.js';
 import { findTextIssue } from './input/text.js';
+import { addOptionChecks } from './option-checks.js';
 import { escapedJson, escapeText, Output, styled, type Surroundings } from './terminal.js';
 
 const helpFooter = `
@@ -113,6 +114,7 @@ const makeProgram = ({ terminal, isJson }: Output, given: readonly string[]): Pr
     addCompletion,
   ])
     add(program);
+  addOptionChecks(program, given);
   return program;
 };
 

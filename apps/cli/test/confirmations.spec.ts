@@ -61,7 +61,7 @@ describe('The command line', () => {
     expect([code, shown]).toEqual([1, expect.stringContaining('more than the confirmed 1 task.')]);
     expect((await cli.run(['dead', 'delete', '-q', queue, '--max-count', '3', '--yes'])).code).toBe(1);
     expect((await cli.run(['dead', 'delete', '--search', '', '--yes'])).stderr).toContain(
-      'The search is empty',
+      'It has an empty value',
     );
     expect(await calls.deadTasks({ queue })).toHaveLength(4);
   });

@@ -71,7 +71,7 @@ describe('spool enqueue', () => {
     });
     expect(await cli.run([...enqueue, '--rows', '--thread-from', 'order', '--type', 'bill'])).toMatchObject({
       code: 0,
-      stderr: '',
+      stderr: 'Line 1 is the header: order, sum.\n',
     });
     expect(await drain(enqueue[1])).toMatchObject([
       { threadId: '17', type: 'bill', payload: { order: '17', sum: '2.50' } },

@@ -137,26 +137,20 @@ describe('The command line: enqueue', () => {
     expect(invalid.stderr).toContain('delay');
   });
 
-  it('keeps the first task of a changed line with a warning, unless the whole task must match', async () => {
+  it('refuses another task with a known dedup key, unless only the key must match', async () => {
     const queue = await tasks.makeQueue();
-    const given = ['enqueue', queue, '--dedup-prefix', 'import-'];
-    await cli.run(given, '1\n2\n');
-    expect(await cli.run([...given, '--dedup-match', 'task'], '1\n20\n3\n')).toMatchObject({
-      code: 1,
-      stderr: expect.stringContaining('or --dedup-match key to get that task'),
-    });
-    expect(await cli.run(given, '1\n20\n3\n')).toMatchObject({
-      code: 0,
-      stdout: expect.stringContaining('2 of which were there already'),
-      stderr: expect.stringMatching(
-        /^Warning: The dedupKey "import-2" belongs to task \d+, with another payload/,
-      ),
-    });
-    expect((await cli.run(['enqueue', queue, '30', '--dedup-key', 'import-3'])).code).toBe(0);
-    const whole = '{"payload":30,"dedupKey":"import-3"}';
-    expect((await cli.run(['enqueue', queue, '--tasks', whole])).code).toBe(1);
-    expect((await cli.run(['enqueue', queue, '--tasks', whole, '--dedup-match', 'key'])).code).toBe(0);
-    expect(await payloadsIn(queue)).toEqual([1, 2, 3]);
+    await cli.run(['enqueue', queue, '1', '--dedup-key', 'import-1']);
+    const whole = ['--tasks', '{"payload":10,"dedupKey":"import-1"}'];
+    for (const changed of [['10', '--dedup-key', 'import-1'], whole]) {
+      expect(await cli.run(['enqueue', queue, ...changed])).toMatchObject({
+        code: 1,
+        stderr: expect.stringMatching(
+          /or --dedup-match key to get that task[^]*argument 1 has this dedup key/,
+        ),
+      });
+      expect((await cli.run(['enqueue', queue, ...changed, '--dedup-match', 'key'])).code).toBe(0);
+    }
+    expect(await payloadsIn(queue)).toEqual([1]);
   });
 
   it('accepts and refuses the same tasks as the REST API', async () => {

@@ -43,7 +43,7 @@ describe('spool enqueue', () => {
     const long = ['1541815603606036481', '1541815603606036482'];
     expect(
       await withCustomers('1042', '1042', '-1042', '10420', '104.2', '10.42', '1.0.42', 'c1042', ...long),
-    ).toEqual({ code: 0, stderr: '' });
+    ).toEqual({ code: 0, stderr: 'Line 1 is the header: customer, sum.\n' });
   });
 
   it('names ten numbers with several spellings, and says that there are more', async () => {

@@ -17,7 +17,7 @@ const help = `
 Environment:
   SPOOL_OUTBOX_DATABASE_URL        postgres://user@host/database or mysql://user@host/database; also as _FILE
   SPOOL_OUTBOX_DATABASE_PASSWORD   the password; also as _FILE
-  SPOOL_OUTBOX_DATABASE_TLS        off (default), preferred, required, verify-ca or verify-identity
+  SPOOL_OUTBOX_DATABASE_TLS        off, preferred (default for another host), required, verify-ca or verify-identity
   SPOOL_OUTBOX_DATABASE_TLS_CA     a PEM file; _TLS_CERT and _TLS_KEY name those of a client certificate
   SPOOL_OUTBOX_DATABASE_CLEARTEXT_PLUGIN
                                    on allows MySQL's sign-in by token, in verified TLS or on a socket

@@ -13,6 +13,7 @@ import { withContext, type CommandContext, type Program } from '../context.js';
 import { CommandError, endedEarly, exitCodes } from '../errors.js';
 import { numbersKeptBy, type NumberOptions } from '../exact-numbers.js';
 import { taskArgument } from '../input/task-text.js';
+import { RepeatableOption } from '../option-checks.js';
 import { escapedJson, formatTime, type Output } from '../terminal.js';
 import { runWorker, type DequeueOptions } from '../work/run.js';
 import { finalFailureCode } from '../work/shell-commands.js';
@@ -208,7 +209,13 @@ export const addWork = (program: Program): void => {
     .action(withContext(take));
   subcommand(work, 'complete <id> <token>', 'Complete a task that you took')
     .option('--result <json>', 'its result', jsonArgument)
-    .option('--follow-up <json>', 'a task to enqueue with the completion; can be repeated', followUpArgument)
+    .addOption(
+      new RepeatableOption(
+        '--follow-up <json>',
+        'a task to enqueue with the completion; can be repeated',
+        followUpArgument,
+      ),
+    )
     .addOption(exactNumbersOption())
     .addHelpText(
       'after',

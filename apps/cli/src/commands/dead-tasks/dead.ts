@@ -7,9 +7,10 @@ import {
   deadTaskGroupStatus,
   exportFormat,
   needsTypedCount,
+  parseFilter,
   withFixedAges,
 } from '@spool/contracts';
-import { type Command, Option } from 'commander';
+import { type Command, Option, InvalidArgumentError } from 'commander';
 import {
   exactNumbersOption,
   jsonArgument,
@@ -31,6 +32,7 @@ import {
   type NumberOptions,
   numbersKeptBy,
 } from '../../exact-numbers.js';
+import { RepeatableOption } from '../../option-checks.js';
 import { RelativeArgument } from '../../server-time.js';
 import { type Column, formatCounted, formatError, formatTime, truncate } from '../../terminal.js';
 import { exportDeadTasks, type ExportOptions } from './dead-export.js';
@@ -67,7 +69,23 @@ interface DeadFilterOptions {
 
 type OperationOptions = DeadFilterOptions & RunOptions;
 
-const collect = (value: string, before: readonly string[] = []): string[] => [...before, ...value.split(',')];
+const collect = (value: string, before: readonly string[] = []): string[] => {
+  const values = value.split(',');
+  if (values.some((one) => one.trim() === '')) throw new InvalidArgumentError('It has an empty name.');
+  return [...before, ...values];
+};
+
+const queueOption = (): Option =>
+  new RepeatableOption('-q, --queue <queue>', 'only in this queue; repeat it for several', collect);
+
+const collectSearch = (text: string, before?: RelativeArgument): RelativeArgument => {
+  const parts = parseFilter(text);
+  if (parts.length === 0 || parts.some(({ value }) => value === ''))
+    throw new InvalidArgumentError('It has an empty value.');
+  return new RelativeArgument((nowMs) =>
+    withFixedAges(before === undefined ? text : `${before.textAt(nowMs)} ${text}`, nowMs),
+  );
+};
 
 /** A single value goes into the field that replicas of release 0.5.0 know too. */
 const oneOrSeveral = (name: 'queue' | 'group', values: readonly string[] | undefined) =>
@@ -75,23 +93,24 @@ const oneOrSeveral = (name: 'queue' | 'group', values: readonly string[] | undef
 
 const withDeadFilter = (command: Command): Command =>
   command
-    .option('-q, --queue <queue>', 'only in this queue; repeat it for several', collect)
+    .addOption(queueOption())
     .option('--thread <id>', 'only in this thread')
     .option('--type <type>', 'only tasks of this type')
     .option('--tag <tag>', 'only tasks with this tag')
     .option('--error-type <type>', 'only tasks with this error type')
-    .option(
-      '--group <group>',
-      'only in this error group (see spool dead groups); repeat it for several',
-      collect,
+    .addOption(
+      new RepeatableOption(
+        '--group <group>',
+        'only in this error group (see spool dead groups); repeat it for several',
+        collect,
+      ),
     )
-    .option(
-      '--search <text>',
-      'only tasks that match a search, such as "error:deadlock attempts:>1"',
-      (text, before?: RelativeArgument) =>
-        new RelativeArgument((nowMs) =>
-          withFixedAges(before === undefined ? text : `${before.textAt(nowMs)} ${text}`, nowMs),
-        ),
+    .addOption(
+      new RepeatableOption(
+        '--search <text>',
+        'only tasks that match a search, such as "error:deadlock attempts:>1"',
+        collectSearch,
+      ),
     )
     .option('--from <time>', 'only tasks that died at this time or later', timeArgument)
     .option('--to <time>', 'only tasks that died before this time', timeArgument);
@@ -177,7 +196,7 @@ const addReadCommands = (dead: Command): void => {
     ),
   );
   listCommand(dead, 'groups', 'Group the dead tasks by their error, and list the largest group first')
-    .option('-q, --queue <queue>', 'only in this queue; repeat it for several', collect)
+    .addOption(queueOption())
     .option('--search <text>', 'only groups whose error, note or queue has these words')
     .addOption(
       new Option('--status <status>', 'only groups with this status').choices(deadTaskGroupStatus.options),
@@ -282,9 +301,7 @@ const addRestart = (dead: Command): void => {
       withContext(async (context, ids: readonly string[], options: RestartOptions) => {
         const { at: scheduledAt, payload, first } = options;
         if (ids.length === 0 && (scheduledAt !== undefined || payload !== undefined))
-          context.output.warning(
-            '--at and --payload apply only to tasks given by id, and have no effect with a filter.',
-          );
+          throw usageError('--at and --payload need ids instead of a filter.');
         if (ids.length === 0)
           return await runOperation(
             context,

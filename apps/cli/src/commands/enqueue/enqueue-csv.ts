@@ -18,6 +18,9 @@ const shortNames: Readonly<Record<string, string>> = { threadId: 'thread', tags:
 
 const isHeader = ({ cells }: CsvRow): boolean => cells.some((cell) => keyOf(cell) === 'payload');
 
+const isExport = ({ cells }: CsvRow): boolean =>
+  exportMarks.some((name) => cells.map(keyOf).includes(keyOf(name)));
+
 /** The delimiter of a text that has a header; null for JSON Lines; undefined while more text is needed to tell. */
 const delimiterOf = (start: string): string | null | undefined => {
   if (/^\s*[{[]/.test(start)) return null;
@@ -142,5 +145,5 @@ export const readTasks = (source: AsyncIterable<Uint8Array>, warn: Warn): AsyncG
       const columns = columnsOf(header, warn);
       return (row: CsvRow) => itemOf(row, columns);
     };
-    return (texts) => readTable(texts, { delimiter, isHeader, readerOf });
+    return (texts) => readTable(texts, { delimiter, isHeader, readerOf, isExport });
   });

@@ -20,14 +20,14 @@ Invalid lines:
   The command checks the whole file before it sends anything. A pipe can be read
   only once, so the command enqueues its lines up to the first invalid line, and
   then stops. With --keep-going, the command still exits with 2 if any line was
-  invalid.
+  invalid. JSON that spans several lines is refused as a whole.
 
 Repeating an import:
   If an import stops early, the command prints the --skip with which to
   continue. Skipped lines are neither checked nor sent. With --dedup-prefix,
   Spool skips the tasks that it already has, within the queue's dedup window. If
-  you edited a line between two runs, Spool keeps the task from the first run,
-  and the command prints a warning.
+  a line differs from the same line of the earlier run, the command names it and
+  stops.
 
 Whole tasks (--tasks):
   A whole task is an object with a payload and options such as threadId. With
@@ -38,9 +38,10 @@ Whole tasks (--tasks):
   whole task, and --array if the only line of the input is an array.
 
 CSV with --rows:
-  The first row is the header. Every other row becomes a task, so remove any row
-  of totals first. Every cell becomes a string, even if it looks like a number.
+  The first row is the header, which the command prints. Every other row becomes
+  a task, and every cell becomes a string, even if it looks like a number.
   In all CSV files, cells can be separated by commas, semicolons, tabs or |.
+  A last row of totals and a first row of units are invalid lines.
 
 CSV with --tasks:
   Each column is a field of the task, such as payload, threadId (or thread),

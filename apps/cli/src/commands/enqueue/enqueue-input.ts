@@ -72,6 +72,17 @@ export const findLineEndIssue = (line: string): string | null =>
     ? 'Lines must end with LF or CR LF, not with CR alone: convert the line ends.'
     : null;
 
+/** `jq -c .` alone would make one task of an export that wraps all its messages in one object. */
+export const oneLineAdvice = `Put each task on a line of its own. For a list in an object, such as {"Messages":[…]}, use jq -c '.Messages[]'.`;
+
+/** Throws an InputError for the first line of indented JSON, because some of its later lines are valid on their own. */
+const checkFirstLine = ({ number, text }: InputItem): void => {
+  const line = text.trim();
+  if (!/^[[{]/.test(line) || !/[[{]$/.test(line)) return;
+  const advice = line.startsWith('[') ? 'For one JSON array, use --array.' : oneLineAdvice;
+  throw new InputError(number, `The JSON spans several lines. ${advice}`);
+};
+
 /** Reads the lines that are not blank. It holds one line at most. */
 export const readLines = (source: AsyncIterable<Uint8Array>): AsyncGenerator<InputItem> =>
   splitLines(decode(source));
@@ -80,11 +91,16 @@ export const readLines = (source: AsyncIterable<Uint8Array>): AsyncGenerator<Inp
 export async function* splitLines(texts: AsyncIterable<string>): AsyncGenerator<InputItem> {
   let incomplete = '';
   let number = 1;
+  let isFirst = true;
   for await (const text of texts) {
     const lines = `${incomplete}${text}`.split('\n');
     incomplete = lines.pop() ?? '';
     for (const line of lines) {
-      if (line.trim() !== '') yield { number, text: line };
+      if (line.trim() !== '') {
+        if (isFirst) checkFirstLine({ number, text: line });
+        isFirst = false;
+        yield { number, text: line };
+      }
       number += 1;
     }
     const issue = incomplete.length > maxItemCharacters ? findLineEndIssue(incomplete) : null;
@@ -145,6 +161,11 @@ class ArraySplitter {
       return;
     }
     if (this.#depth === 0 && character.trim() !== '') {
+      if (character === '{' && !this.#hasStarted)
+        throw new InputError(
+          this.number,
+          `The input is not one JSON array: leave --array out. ${oneLineAdvice}`,
+        );
       if (character !== '[' || this.#hasStarted) throw this.#notAnArray();
       this.#hasStarted = true;
     }

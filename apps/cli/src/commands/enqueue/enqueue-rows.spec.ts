@@ -5,7 +5,10 @@ import { readRowsAsPayloads } from './enqueue-rows.js';
 const read = async (text: string, threadColumn?: string) => {
   const bytes = Readable.from([...Buffer.from(text)].map((byte) => Buffer.of(byte)));
   const results: unknown[] = [];
-  for await (const item of readRowsAsPayloads(bytes, threadColumn, (warning) => results.push(warning)))
+  for await (const item of readRowsAsPayloads(bytes, threadColumn, {
+    note: () => undefined,
+    warn: (warning) => results.push(warning),
+  }))
     results.push(item.issue === undefined ? JSON.parse(item.text) : `${item.number}: ${item.issue}`);
   return results;
 };
@@ -40,9 +43,42 @@ describe('The rows of CSV as payloads', () => {
     ['a,b\n1\n', '2: The row has fewer cells'],
     ['Orders\na;b\n', '2: The row has more cells'],
     ['Orders,\na,b\n', '2: Column 2 has no name'],
-    ['Ann,12.5\n', 'looks like data'],
   ])('are not misread from %j', async (text, issue) => {
     expect(await read(text)).toEqual([expect.stringContaining(issue)]);
+  });
+
+  const issuesOf = async (text: string) => (await read(text)).filter((result) => typeof result === 'string');
+
+  it.each([
+    [
+      'id,name,city,sum,note\n1,Ann,Ulm,1200.10,a\n2,Bob,Hof,119.30,b\nTotal,,,1319.40,\n',
+      '4: .*totals.* sum',
+    ],
+    ['name;city;sum\nAnn;Ulm;1.200,10 €\nBob;Hof;-0,10 €\nSumme;;1.200,00 €\n;;\n', '4: .*totals'],
+    ['name,sum\nAnn,"$1,200.10"\nBob,$5\n,"$1,205.10"', '4: .*totals'],
+    ['name,sum\nAnn,4\nBob,5\n,9\nname,sum\nCid,1\n', '4: .*totals'],
+    ['id,name,city,sum,note\n,,,$,\n1,Ann,Ulm,12.50,a\n', '2: .*units'],
+    ['area,weight\nm2,[kg]\n1,2\n3,\n', '2: .*units'],
+  ])('leave out the totals or the units of %j', async (text, issue) => {
+    expect(await issuesOf(text)).toEqual([expect.stringMatching(issue)]);
+  });
+
+  it.each([
+    '2025,2026,name\n1,2,Ann\n',
+    'name,count\nAnn,4\nBob,5\nCid,9\n',
+    'id,name,note\n1,Ann,a\n2,Bob,b\n3,Cid,\n',
+    'name,count,note\nAnn,4,a\nBob,5,b\nCid,9,\nDan,1,c\n',
+    'name,count,note\nAnn,0,a\nBob,0,b\nCid,0,\n',
+    'name,sum\nAnn,n/a\nBob,5\n',
+    'name,sum\nAnn,\n',
+    'code\nabc\n123\n',
+  ])('are all of %j, in their order', async (text) => {
+    const rows = (await read(text)).map((result) => Object.values(result.payload).join());
+    expect(rows).toEqual(text.trim().split('\n').slice(1));
+  });
+
+  it('skip no row of data above one that has the name of the column', async () => {
+    await expect(read('7,ann\n8,customer\n9,cid\n', 'customer')).rejects.toThrow('The columns are: 7, ann.');
   });
 
   it('are refused with a wrong header, or as JSON', async () => {

@@ -1,6 +1,6 @@
 import { delimiters, type CsvRow } from '../../input/csv.js';
 import { findTextIssue } from '../../input/text.js';
-import { InputError, type InputItem } from './enqueue-input.js';
+import { InputError, oneLineAdvice, type InputItem } from './enqueue-input.js';
 import {
   findRoundingIssue,
   firstRowsOf,
@@ -10,6 +10,12 @@ import {
   readChosen,
   readTable,
 } from './enqueue-table.js';
+
+/** Where the reader says how it reads the input. */
+export interface Remarks {
+  note(message: string): void;
+  warn(message: string): void;
+}
 
 /** Excel's line that names the delimiter. */
 const delimiterLine = /^"?sep=(.)"?\s*$/m;
@@ -55,7 +61,7 @@ const namesOf = ({ line, cells }: CsvRow): string[] => {
   return names;
 };
 
-const readerOf = (header: CsvRow, threadColumn: string | undefined, warn: (message: string) => void) => {
+const readerOf = (header: CsvRow, threadColumn: string | undefined, remarks: Remarks) => {
   const names = namesOf(header);
   const named = names.filter((name) => name !== '');
   const exact = threadColumn === undefined ? -1 : names.indexOf(threadColumn);
@@ -64,10 +70,9 @@ const readerOf = (header: CsvRow, threadColumn: string | undefined, warn: (messa
   if (threadColumn !== undefined && thread === -1)
     throw new InputError(
       header.line,
-      `There is no column ${threadColumn} for --thread-from. The columns are: ${named.join(', ')}.`,
+      `The first row must be a header with the column ${threadColumn} of --thread-from. The columns are: ${named.join(', ')}.`,
     );
-  if (named.some((name) => /^[+-]?\d[\d.,:/-]*$/.test(name)))
-    warn(`Line ${header.line} is read as the header, although it looks like data: ${named.join(', ')}.`);
+  remarks.note(`Line ${header.line} is the header: ${named.join(', ')}.`);
   const width = names.findLastIndex((name) => name !== '') + 1;
   // A header such as `a, b` shows that a space belongs to the delimiter.
   const isSpaced = width > 1 && header.cells.slice(1, width).every((cell) => cell.startsWith(' '));
@@ -87,7 +92,7 @@ const readerOf = (header: CsvRow, threadColumn: string | undefined, warn: (messa
     const issue = findTextIssue(cells.join()) ?? findRoundingIssue(threadId);
     if (issue !== null) return invalidRow(row, issue);
     if (thread !== -1 && threadId === '' && !hasWarned) {
-      warn(
+      remarks.warn(
         `Line ${line} has no ${names[thread]}. Such a row gets the thread of --thread, or no thread without that option.`,
       );
       hasWarned = true;
@@ -99,25 +104,37 @@ const readerOf = (header: CsvRow, threadColumn: string | undefined, warn: (messa
   };
 };
 
+const filledCells = ({ cells }: CsvRow): number => cells.filter((cell) => cell.trim() !== '').length;
+
+/**
+ * The first row, unless it is a title. Only a known column tells the header from a title above it. A row that is as wide as
+ * that header may be data, and is never skipped.
+ */
+const findHeader = (rows: readonly CsvRow[], threadColumn: string | undefined): CsvRow | undefined => {
+  const named = rows.find((row) => hasColumn(row, threadColumn));
+  if (named === undefined) return rows[0];
+  return rows.slice(0, rows.indexOf(named)).every((row) => filledCells(row) < filledCells(named))
+    ? named
+    : rows[0];
+};
+
 /** Reads each row of CSV as a task whose payload has a text for each column. It holds one row at most. */
 export const readRowsAsPayloads = (
   source: AsyncIterable<Uint8Array>,
   threadColumn: string | undefined,
-  warn: (message: string) => void,
+  remarks: Remarks,
 ): AsyncGenerator<InputItem> =>
   readChosen(source, (start, isWhole) => {
     if (/^\s*(?:\{|\[\s*[[{"])/.test(start))
-      throw new InputError(1, 'It looks like JSON, and --rows reads CSV: leave --rows out.');
+      throw new InputError(1, `It looks like JSON, and --rows reads CSV: leave --rows out. ${oneLineAdvice}`);
     if (!isWhole && !isSearched(start)) return undefined;
     const delimiter = delimiterOf(start, threadColumn);
     const rows = firstRowsOf(start, delimiter).filter(({ cells }) => !/^sep=.?$/.test(cells[0] ?? ''));
-    // Only a known column tells the header from a title above it.
-    const header = rows.find((row) => hasColumn(row, threadColumn));
-    const first = (header ?? rows[0])?.line ?? 1;
+    const first = findHeader(rows, threadColumn)?.line ?? 1;
     return (texts) =>
       readTable(texts, {
         delimiter,
         isHeader: ({ line }) => line >= first,
-        readerOf: (row) => readerOf(row, threadColumn, warn),
+        readerOf: (row) => readerOf(row, threadColumn, remarks),
       });
   });

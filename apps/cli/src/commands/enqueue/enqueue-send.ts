@@ -92,7 +92,9 @@ export class BulkEnqueue {
     await this.options.warnings?.see(tasks);
     const ordered = inFirstRunOrder(tasks);
     const numbers = ordered.map(({ number }) => number);
-    const response = await this.#enqueue(ordered).catch((error: unknown) => this.#fail(error, numbers));
+    const response = await this.#enqueue(ordered.map(({ task }) => task)).catch((error: unknown) =>
+      this.#fail(error, numbers),
+    );
     if (!this.#hasWarnedOfExpiry) this.#hasWarnedOfExpiry = warnOfEarlyExpiry(output, response.tasks);
     const deduplicated = response.tasks.filter((task) => task.deduplicated === true).length;
     const ids = response.tasks
@@ -110,25 +112,7 @@ export class BulkEnqueue {
     this.#bar.show({ done: source?.readBytes() ?? 0, total: source?.size ?? null, text });
   }
 
-  /** A key from an option stands for its line, whatever the line has. The first call finds out whether one has changed. */
-  async #enqueue(tasks: readonly ValidTask[]) {
-    try {
-      return await this.#call(tasks.map(({ task }) => task));
-    } catch (error) {
-      const isConflict = error instanceof SpoolProblem && error.code === 'dedup_conflict';
-      if (!isConflict || !tasks.some(({ hasKeyOfOption }) => hasKeyOfOption)) throw error;
-      const response = await this.#call(
-        tasks.map(({ task, hasKeyOfOption }) => (hasKeyOfOption ? { ...task, dedupMatch: 'key' } : task)),
-      );
-      const conflict = error.detail.replace(/: send another key.*/, '');
-      this.context.output.warning(
-        `${conflict}. The stored task is not updated, and neither is any other task whose ${this.input.noun} has changed.`,
-      );
-      return response;
-    }
-  }
-
-  #call(tasks: NewTask[]) {
+  #enqueue(tasks: NewTask[]) {
     return whenAllowed(this.context, () => {
       this.#isSending = true;
       return this.context.client.tasks
@@ -140,9 +124,28 @@ export class BulkEnqueue {
   #fail(error: unknown, numbers: readonly number[]): never {
     if (error === this.context.signal.reason) throw endedEarly(null, this.#describeProgress(false));
     if (isOutcomeUnknown(error)) throw endedEarly(error, this.#describeProgress(true));
-    const issues = error instanceof SpoolProblem ? this.#issuesOf(error, numbers) : [];
     const refused = `Not accepted: ${this.#describeBatch()}. A batch is all or nothing.`;
+    const conflicts = error instanceof SpoolProblem ? this.#conflictsOf(error) : [];
+    const changed = conflicts.find(({ hasKeyOfPrefix }) => hasKeyOfPrefix);
+    // Spool's own advice is to match by the key alone, which would drop the changed task. So would --skip.
+    if (changed !== undefined) {
+      const { number } = changed;
+      const issue = `It differs from ${this.#place(number)} of an earlier run with this --dedup-prefix. Enqueue only the new and the changed tasks, with another prefix.`;
+      const accepted = `Accepted before that: ${formatCounted(this.accepted, 'task')}.`;
+      const lines = [describeIssue(this.input, { number, issue }), refused, accepted];
+      throw new CommandError(lines.join('\n'), exitCodes.refused);
+    }
+    const issues = [
+      ...conflicts.slice(0, maxShownIds).map(({ number }) => `${this.#place(number)} has this dedup key.`),
+      ...(error instanceof SpoolProblem ? this.#issuesOf(error, numbers) : []),
+    ];
     throw endedEarly(error, [...issues, this.#describeProgress(false), refused].join('\n'));
+  }
+
+  /** The tasks with the dedup key that a conflict names. */
+  #conflictsOf({ code, detail }: SpoolProblem): ValidTask[] {
+    if (code !== 'dedup_conflict') return [];
+    return this.#batch.tasks.filter(({ task }) => detail.includes(`"${task.dedupKey}" belongs`));
   }
 
   #describeProgress(isBatchUnknown: boolean): string {

@@ -2,6 +2,7 @@
 import { CsvSplitter, isBlank, type CsvRow } from '../../input/csv.js';
 import { decode } from '../../input/text.js';
 import { checkLength, InputError, type InputItem } from './enqueue-input.js';
+import { SummaryRows } from './enqueue-summary-rows.js';
 
 /** A title or notes may stand above the header. */
 const headerSearchLines = 20;
@@ -64,32 +65,47 @@ export interface Table {
   readonly isHeader: (row: CsvRow) => boolean;
   /** Makes the reader of the rows below a header. Throws an InputError for an invalid header. */
   readonly readerOf: (header: CsvRow) => (row: CsvRow) => InputItem;
+  /** Whether Spool has written the file, which then has neither units nor totals. */
+  readonly isExport?: (header: CsvRow) => boolean;
 }
 
 export const invalidRow = ({ line }: CsvRow, issue: string): InputItem => ({ number: line, text: '', issue });
 
 const textOf = ({ cells }: CsvRow): string => keyOf(cells.join('').replaceAll('"', ''));
 
+const findWideRow = (row: CsvRow, { line, cells: { length: width } }: CsvRow): InputItem | null =>
+  row.cells.slice(width).some((cell) => cell.trim() !== '')
+    ? invalidRow(
+        row,
+        `The row has more cells than the header in line ${line}, which has ${width}: quote any cell that contains a delimiter, or remove a title above the header.`,
+      )
+    : null;
+
 /** Reads the rows below the header. Files that were joined have a header each. */
 export async function* readTable(
   texts: AsyncIterable<string>,
-  { delimiter, isHeader, readerOf }: Table,
+  { delimiter, isHeader, readerOf, isExport }: Table,
 ): AsyncGenerator<InputItem> {
-  let header:
-    | { readonly text: string; readonly line: number; readonly width: number; read(row: CsvRow): InputItem }
-    | undefined;
-  for await (const row of readRows(texts, delimiter)) {
-    if (isBlank(row)) continue;
-    if (header === undefined) {
-      if (isHeader(row))
-        header = { text: textOf(row), line: row.line, width: row.cells.length, read: readerOf(row) };
-    } else if (row.cells.slice(header.width).some((cell) => cell.trim() !== ''))
-      yield invalidRow(
-        row,
-        `The row has more cells than the header in line ${header.line}, which has ${header.width}: quote any cell that contains a delimiter, or remove a title above the header.`,
-      );
-    else if (!(isHeader(row) && textOf(row) === header.text)) yield header.read(row);
+  let header: { readonly row: CsvRow; readonly text: string; read(row: CsvRow): InputItem } | undefined;
+  let summaries: SummaryRows | undefined;
+  try {
+    for await (const row of readRows(texts, delimiter)) {
+      if (isBlank(row)) continue;
+      if (isHeader(row) && (header === undefined || textOf(row) === header.text)) {
+        header ??= { row, text: textOf(row), read: readerOf(row) };
+        yield* summaries?.end() ?? [];
+        summaries = isExport?.(row) === true ? undefined : new SummaryRows(header.row.cells);
+      } else if (header !== undefined) {
+        const item = findWideRow(row, header.row) ?? header.read(row);
+        yield* summaries?.take({ cells: row.cells, item }) ?? [item];
+      }
+    }
+  } catch (error) {
+    // The caller reports that every line before the error was read.
+    if (error instanceof InputError) yield* summaries?.abandon() ?? [];
+    throw error;
   }
+  yield* summaries?.end() ?? [];
 }
 
 /** An export marks a text of this form, so without the mark it is a number that a spreadsheet has rounded. */

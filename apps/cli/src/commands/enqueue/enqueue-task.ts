@@ -11,7 +11,7 @@ import { everyNumber, hasMembers, jsonOf, noNumber, prepareTask } from '../../ex
 import { parseJson, type ParsedJson } from '../../input/json.js';
 import { readMembers, wholeNumbersAsText } from '../../input/settings.js';
 import { findTextIssue, lineAt, lineEnd } from '../../input/text.js';
-import { findLineEndIssue, type InputItem } from './enqueue-input.js';
+import { findLineEndIssue, oneLineAdvice, type InputItem } from './enqueue-input.js';
 
 /** How items become tasks. */
 export interface ItemFormat {
@@ -40,8 +40,8 @@ export interface ValidTask {
   readonly task: NewTask;
   /** Its size in a request. */
   readonly bytes: number;
-  /** Whether its dedup key comes from an option, and nothing names a `dedupMatch`. */
-  readonly hasKeyOfOption: boolean;
+  /** Whether its dedup key comes from `--dedup-prefix`. */
+  readonly hasKeyOfPrefix: boolean;
   /** Set for a task of an export. */
   readonly origin: Origin | null;
 }
@@ -63,7 +63,7 @@ const withAdvice = (issue: string, line: string, { isWholeTask }: ItemFormat): s
   if (lineEndIssue !== null) return lineEndIssue;
   if (line.startsWith('[') && !line.endsWith(']'))
     return `${issue} For one JSON array over several lines, use --array.`;
-  if (line === '{') return `${issue} Put each value on one line, for example with jq -c.`;
+  if (line === '{') return `${issue} ${oneLineAdvice}`;
   if (isCsv && issue.startsWith('It is not valid JSON:'))
     return isWholeTask
       ? 'It looks like CSV without a column "payload". Add that column, or use --rows in place of --tasks to make each row a payload.'
@@ -159,8 +159,7 @@ export const parseTask = (item: InputItem, format: ItemFormat): ValidTask | Inva
   }
   // The schema has validated it. The service takes a null that is left as a member that is not set.
   const task = given as NewTask;
-  const hasKeyOfOption =
-    typeof task.dedupKey === 'string' && !('dedupKey' in own) && task.dedupMatch === undefined;
+  const hasKeyOfPrefix = format.dedupPrefix !== null && !('dedupKey' in own);
   const origin = exported === undefined ? null : originOf(exported);
-  return { number, task, bytes: Buffer.byteLength(jsonOf(task)), hasKeyOfOption, origin };
+  return { number, task, bytes: Buffer.byteLength(jsonOf(task)), hasKeyOfPrefix, origin };
 };

@@ -51,6 +51,12 @@ export class EnqueueWarnings {
     this.#printed.add(kind);
   }
 
+  /** Prints a note once, although a file is read twice. */
+  note(message: string): void {
+    if (!this.#printed.has(message)) this.context.output.note(message);
+    this.#printed.add(message);
+  }
+
   async see(batch: readonly ValidTask[]): Promise<void> {
     for (const task of batch) {
       if (this.reading.isWholeTask) this.#checkSpellings(task);
@@ -81,10 +87,10 @@ export class EnqueueWarnings {
       );
   }
 
-  #checkSpellings({ number, task, hasKeyOfOption }: ValidTask): void {
+  #checkSpellings({ number, task, hasKeyOfPrefix }: ValidTask): void {
     for (const { name, seen } of this.#spellings) {
       const text = task[name];
-      if (typeof text !== 'string' || (name === 'dedupKey' && hasKeyOfOption)) continue;
+      if (typeof text !== 'string' || (name === 'dedupKey' && hasKeyOfPrefix)) continue;
       for (const value of numbersSpeltBy(text)) {
         const first: Spelling = seen.get(value) ?? { text, number };
         seen.set(value, first);

@@ -3,7 +3,7 @@ import { Option, type Command } from 'commander';
 import {
   durationArgument,
   exactNumbersOption,
-  repeatedArgument,
+  listOption,
   subcommand,
   timeArgument,
   wholeNumberArgument,
@@ -19,7 +19,7 @@ import { readTasks } from './enqueue-csv.js';
 import { enqueueHelp } from './enqueue-help.js';
 import { openSource, readElements, readLines, type Source } from './enqueue-input.js';
 import { JoinBatch, type JoinRequest } from './enqueue-join.js';
-import { readRowsAsPayloads } from './enqueue-rows.js';
+import { readRowsAsPayloads, type Remarks } from './enqueue-rows.js';
 import { BulkEnqueue } from './enqueue-send.js';
 import type { ItemFormat } from './enqueue-task.js';
 import { EnqueueWarnings } from './enqueue-warnings.js';
@@ -95,14 +95,10 @@ const checkOptions = (payloads: readonly string[], options: EnqueueOptions): voi
     throw usageError('--join-name and --wait-for-dead need --join.');
 };
 
-const itemsOf = (
-  { bytes }: Source,
-  options: EnqueueOptions,
-  warn: (message: string) => void,
-): Input['items'] => {
+const itemsOf = ({ bytes }: Source, options: EnqueueOptions, remarks: Remarks): Input['items'] => {
   if (options.array === true) return readElements(bytes);
-  if (options.rows === true) return readRowsAsPayloads(bytes, options.threadFrom, warn);
-  return options.tasks === true ? readTasks(bytes, warn) : readLines(bytes);
+  if (options.rows === true) return readRowsAsPayloads(bytes, options.threadFrom, remarks);
+  return options.tasks === true ? readTasks(bytes, (message) => remarks.warn(message)) : readLines(bytes);
 };
 
 const printSummary = async (
@@ -182,7 +178,7 @@ const enqueueAll = async (
     const items =
       source === null
         ? payloads.map((text, index) => ({ number: index + 1, text }))
-        : itemsOf(source, options, (message) => warnings.warn(message));
+        : itemsOf(source, options, warnings);
     return { items, noun, file, source, format };
   };
   const first = { ...options, input: await open(), warnings };
@@ -232,7 +228,7 @@ export const addEnqueue = (program: Command): void => {
     )
     .option('--priority <number>', '0 (most urgent) to 9; 5 by default', wholeNumberArgument)
     .option('--limit-key <key>', 'the key under which the per-key limits of the queue count a task')
-    .option('--tag <tag>', 'a tag to search for the tasks by; can be repeated', repeatedArgument)
+    .addOption(listOption('--tag <tag>', 'a tag to search for the tasks by; can be repeated'))
     .option(
       '--max-attempts <number>',
       'the max number of attempts, instead of the setting of the queue',

@@ -6,6 +6,7 @@ import {
   describeExcess,
   describePending,
   describeReturning,
+  limits,
   needsTypedCount,
   selectionTimeoutMs,
   type Operation,
@@ -130,15 +131,18 @@ export const checkMaxCount = (action: OperationAction, count: number, { maxCount
 
 /**
  * With `--yes` nobody has confirmed a count, so `--max-count` is the bound. Without that option, the preview still bounds
- * what cannot be undone. An erasure is the exception, because it must also remove the copies that are made meanwhile.
+ * what cannot be undone. An erasure is the exception, because it must also remove the copies that are made meanwhile. If
+ * its filter names nothing, the highest bound tells Spool that every task is meant.
  */
 const maxCountOf = (
-  action: OperationAction,
+  { action, filter }: NewOperation,
   eligible: number,
   { yes, maxCount }: RunOptions,
 ): number | undefined => {
   if (yes !== true) return eligible;
-  return maxCount ?? (actionTraits[action].isFinal === true && action !== 'erase' ? eligible : undefined);
+  if (maxCount !== undefined || actionTraits[action].isFinal !== true) return maxCount;
+  if (action !== 'erase') return eligible;
+  return Object.keys(filter).every((name) => name === 'to') ? limits.operationTasks : undefined;
 };
 
 const createAsPreviewed = async (
@@ -148,7 +152,7 @@ const createAsPreviewed = async (
   options: RunOptions,
 ): Promise<Operation> => {
   const { to = takenAt } = request.filter;
-  const maxCount = maxCountOf(request.action, eligible, options);
+  const maxCount = maxCountOf(request, eligible, options);
   const operation = await createConfirmed(client.operations, {
     ...request,
     filter: { ...request.filter, to: new Date(to) < new Date(takenAt) ? to : takenAt },

@@ -5,7 +5,7 @@ import {
   durationArgument,
   exactNumbersOption,
   jsonArgument,
-  repeatedArgument,
+  listOption,
   subcommand,
   wholeNumberArgument,
   withKeptNumbers,
@@ -164,9 +164,9 @@ const addSetCommand = (push: Command): void => {
       'the max number of concurrent requests per replica',
       wholeNumberArgument,
     )
-    .option('--header <header>', 'a header to send, such as "X-Shop: 7"; can be repeated', repeatedArgument)
+    .addOption(listOption('--header <header>', 'a header to send, such as "X-Shop: 7"; can be repeated'))
     .option('--header-file <file>', 'a file with one header per line; - is standard input')
-    .option('--remove-header <name>', 'remove a header; can be repeated', repeatedArgument)
+    .addOption(listOption('--remove-header <name>', 'remove a header; can be repeated'))
     .addHelpText('after', setExamples)
     .action(withContext(setPush));
 };

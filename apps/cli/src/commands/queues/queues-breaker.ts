@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import {
   durationArgument,
   numberArgument,
-  repeatedArgument,
+  listOption,
   subcommand,
   wholeNumberArgument,
 } from '../../arguments.js';
@@ -70,7 +70,7 @@ const addBreakerSetCommand = (breaker: Command): void => {
     .option('--ramp <duration>', 'the time from one task in progress to full speed', durationArgument)
     .option('--refund', 'do not count attempts that fail while the breaker is open')
     .option('--no-refund', 'count every attempt')
-    .option('--error-type <type>', 'only this error type is a failure; can be repeated', repeatedArgument)
+    .addOption(listOption('--error-type <type>', 'only this error type is a failure; can be repeated'))
     .option('--any-error-type', 'every error type is a failure')
     .addHelpText('after', '\nExample:\n  spool queues breaker set orders --error-type HTTP_503 --ramp 30s')
     .action(

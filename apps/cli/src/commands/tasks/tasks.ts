@@ -119,6 +119,7 @@ export const showTask = async ({ output, client }: CommandContext, task: TaskDet
     ['died as', task.deadLetter && `${task.deadLetter.taskId} in ${task.deadLetter.queue}`],
     ['payload', escapedJson(task.payload)],
     ['result', task.result === undefined ? null : escapedJson(task.result)],
+    ['result missing', task.resultError],
   ]);
   if (task.history.length === 0) return;
   await output.line('');
