@@ -167,7 +167,7 @@ describe('The settings', () => {
     it.each([
       [
         { SPOOL_DATABASE_TLS: 'on' },
-        'SPOOL_DATABASE_TLS must be one of off, required, verify-ca, verify-identity',
+        'SPOOL_DATABASE_TLS must be one of off, preferred, required, verify-ca, verify-identity',
       ],
       [
         { SPOOL_DATABASE_TLS_CA: '/nowhere/ca.pem' },
@@ -188,7 +188,7 @@ describe('The settings', () => {
       ],
       [
         { SPOOL_DATABASE_TLS_CA: noCertificate },
-        'SPOOL_DATABASE_TLS_CA needs SPOOL_DATABASE_TLS, which is off',
+        'SPOOL_DATABASE_TLS_CA needs SPOOL_DATABASE_TLS, which is not set',
       ],
       [
         { SPOOL_DATABASE_TLS: 'required', SPOOL_DATABASE_TLS_CA: noCertificate },
@@ -309,5 +309,36 @@ describe('A variable that is not a setting', () => {
     expect(names).toContain('SPOOL_LOG_LEVEL');
     const others = ['PATH', 'SPOOL_URL', 'SPOOL_TEST_MYSQLD', 'SPOOL_SERVICE_HOST', 'SPOOL_PORT_3000_TCP'];
     expect(unknownSettings(Object.fromEntries([...names, ...others].map((name) => [name, 'x'])))).toEqual([]);
+  });
+});
+
+describe('A name that is almost that of a setting which protects data', () => {
+  const read = (variables) => () => readConfig({ DATABASE_URL: databaseUrl, ...variables });
+
+  it.each([
+    ['SPOOL_REDACTED_PATH', 'SPOOL_REDACTED_PATHS'],
+    ['SPOL_REDACTED_PATHS', 'SPOOL_REDACTED_PATHS'],
+    ['SPOOL_ENCRYPTION_KEYS', 'SPOOL_ENCRYPTION_KEY'],
+    ['SPOOL_ENCRYPTION_KEYFILE', 'SPOOL_ENCRYPTION_KEY_FILE'],
+    ['SPOOL_DATABASE_SSL', 'SPOOL_DATABASE_TLS'],
+    ['SPOOL_LOCAL_SIGNIN', 'SPOOL_LOCAL_SIGN_IN'],
+  ])('refuses the start: %s', (given, meant) => {
+    expect(read({ [given]: 'x' })).toThrow(`${given} is not a setting of Spool: rename it to ${meant},`);
+  });
+
+  it.each([
+    { SPOOL_REDACTED_PATH: '/a', SPOOL_REDACTED_PATHS: '/a' },
+    { SPOOL_REDACTED_PATH: '' },
+    { SPOOL_DATABASE_PORT: 'tcp://10.0.0.1:3306', SPOOL_DATABASE_PORT_3306_TCP_ADDR: '10.0.0.1' },
+    { SPOOL_DATABASE_SERVICE_HOST: '10.0.0.1', SPOOL_DATABASE_TLS_PORT: 'tcp://10.0.0.1:3306' },
+    { SPOOL_DATABASE_URL: databaseUrl, SPOOL_DATABASE_HOST: 'db' },
+  ])('is not found in %j', (variables) => {
+    expect(read(variables)).not.toThrow();
+  });
+
+  it('stops a program only if that reads the setting', () => {
+    const variables = { DATABASE_URL: databaseUrl, SPOOL_REDACTED_PATH: '/a' };
+    expect(() => readDatabaseConfig(variables)).not.toThrow();
+    expect(() => readDatabaseConfig({ ...variables, SPOOL_DATABASE_SSL: 'required' })).toThrow('rename it');
   });
 });

@@ -7,6 +7,7 @@ import { readSecretFiles } from './secret-files.js';
 import type { GroupGrant } from './group-roles.js';
 import { type Environment, environmentSchema, tlsSettingsOf } from './settings.js';
 import { readTracingSettings, type Variables } from './tracing-settings.js';
+import { misspeltSettings } from './unknown-settings.js';
 
 const configOf = (environment: Environment, variables: Variables) => ({
   port: environment.PORT,
@@ -75,15 +76,21 @@ const wrongSettings = (issues: readonly string[]): ConfigError =>
     `These settings are wrong:\n${issues.map((issue) => `  ${issue}.\n`).join('')}Every setting is described in docs/reference/settings.md.`,
   );
 
-/** Reads the settings from the environment. Throws one {@link ConfigError} that names every issue. */
-export const readConfig = (variables: Variables): Config => {
+/** Reads the chosen settings, and leaves the others at their defaults. */
+const readChosen = (all: Variables, isRead: (name: string) => boolean): Config => {
+  const variables = Object.fromEntries(Object.entries(all).filter(([name]) => isRead(name)));
   const { secrets, issues } = readSecretFiles(variables);
-  if (issues.length > 0) throw wrongSettings(issues);
+  const misspelt = misspeltSettings(all, isRead);
+  if (issues.length > 0) throw wrongSettings([...misspelt, ...issues]);
   const set = Object.entries({ ...variables, ...secrets }).filter(([, value]) => value !== '');
   const { data, error } = environmentSchema.safeParse(Object.fromEntries(set), { error: issueMessage });
-  if (data !== undefined) return configOf(data, variables);
-  throw wrongSettings(error.issues.map(({ path, message }) => `${String(path[0])} ${message}`));
+  if (data !== undefined && misspelt.length === 0) return configOf(data, variables);
+  const invalid = error?.issues.map(({ path, message }) => `${String(path[0])} ${message}`) ?? [];
+  throw wrongSettings([...misspelt, ...invalid]);
 };
+
+/** Reads the settings from the environment. Throws one {@link ConfigError} that names every issue. */
+export const readConfig = (variables: Variables): Config => readChosen(variables, () => true);
 
 const connectionVariables = /^(DATABASE_URL|SPOOL_DATABASE_(PASSWORD|CLEARTEXT_PLUGIN|TLS(_.*)?))(_FILE)?$/;
 
@@ -97,9 +104,7 @@ export const databaseUrlWarnings = ({ databaseUrl, databasePassword }: Config): 
  * standard error. Throws like {@link readConfig}.
  */
 export const readDatabaseConfig = (variables: Variables): Config => {
-  const config = readConfig(
-    Object.fromEntries(Object.entries(variables).filter(([name]) => connectionVariables.test(name))),
-  );
+  const config = readChosen(variables, (name) => connectionVariables.test(name));
   for (const sentence of databaseUrlWarnings(config)) process.stderr.write(`${sentence}\n`);
   return config;
 };
@@ -108,8 +113,7 @@ export const readDatabaseConfig = (variables: Variables): Config => {
 export const readEncryptionKeys = (variables: Variables): readonly string[] => {
   const isRead = (name: string): boolean =>
     connectionVariables.test(name) || name.startsWith('SPOOL_ENCRYPTION_KEY');
-  return readConfig(Object.fromEntries(Object.entries(variables).filter(([name]) => isRead(name))))
-    .encryptionKeys;
+  return readChosen(variables, isRead).encryptionKeys;
 };
 
 /** The address under which users reach the service, without a last slash. */

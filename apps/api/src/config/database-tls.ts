@@ -3,13 +3,13 @@ import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { createSecureContext } from 'node:tls';
 import { isNativeError } from 'node:util/types';
-import { strictest, type TlsMode, verifiesCertificate } from '@spool/contracts/database-url';
+import { defaultTlsMode, strictest, type TlsMode, verifiesCertificate } from '@spool/contracts/database-url';
 import { type DatabaseUrl, DatabaseUrlError } from './database-url.js';
-import { readTlsParameters, type TlsRequest } from './tls-parameters.js';
+import { readTlsParameters, turnsTlsOff, type TlsRequest } from './tls-parameters.js';
 
 /** The TLS mode (`SPOOL_DATABASE_TLS`), and the contents of the CA, certificate and key files from the settings. */
 export interface TlsSettings {
-  readonly databaseTls: TlsMode;
+  readonly databaseTls: TlsMode | null;
   readonly databaseTlsCa: string | null;
   readonly databaseTlsCert: string | null;
   readonly databaseTlsKey: string | null;
@@ -19,7 +19,7 @@ export interface TlsSettings {
 export type DatabaseTls = TlsRequest;
 
 const noSettings: TlsSettings = {
-  databaseTls: 'off',
+  databaseTls: null,
   databaseTlsCa: null,
   databaseTlsCert: null,
   databaseTlsKey: null,
@@ -76,7 +76,8 @@ export const databaseTlsOf = (url: DatabaseUrl, settings: TlsSettings = noSettin
   const request = readTlsParameters(url.tlsParameters);
   const mode = strictest(
     request.mode,
-    databaseTls,
+    databaseTls ??
+      (url.tlsParameters.some(turnsTlsOff) ? 'off' : defaultTlsMode(url.host, url.socketPath !== null)),
     ca === null ? 'off' : 'verify-ca',
     cert === null ? 'off' : 'required',
   );

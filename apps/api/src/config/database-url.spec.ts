@@ -162,6 +162,22 @@ describe('TLS in DATABASE_URL', () => {
   });
 
   it.each([
+    ['db.example/spool', '', 'preferred'],
+    ['10.0.0.7/spool', '', 'preferred'],
+    ['db.example/spool?verifyServerCertificate=false', '', 'preferred'],
+    ['db.example/spool', 'off', 'off'],
+    ['db.example/spool?ssl-mode=DISABLED', '', 'off'],
+    ['db.example/spool?useSSL=false', '', 'off'],
+    ['db.example/spool?socket=/run/mysqld.sock', '', 'off'],
+    ['localhost/spool', '', 'off'],
+    ['127.0.0.1/spool', '', 'off'],
+    ['[::1]/spool', '', 'off'],
+  ])('of %s with SPOOL_DATABASE_TLS=%s mean %s', (rest, setting, mode) => {
+    const config = readConfig({ DATABASE_URL: `mysql://spool@${rest}`, SPOOL_DATABASE_TLS: setting });
+    expect(databaseTlsOf(parseDatabaseUrl(config.databaseUrl), config).mode).toBe(mode);
+  });
+
+  it.each([
     ['ssl=false', 'required', 'required'],
     ['ssl-mode=REQUIRED', 'off', 'required'],
     ['ssl-mode=PREFERRED', 'verify-ca', 'verify-ca'],

@@ -81,7 +81,7 @@ export const environmentSchema = z
       'The hosts and networks to which Spool connects directly, bypassing `SPOOL_PUSH_PROXY`.',
     ),
     SPOOL_ENCRYPTION_KEY: optional(encryptionKeys).describe(
-      'The keys that [encrypt the stored secrets](../running/encryption.md) of push queues and alert channels. Spool encrypts with the first key, and can decrypt with any of the keys.',
+      'The keys that [encrypt the stored secrets](../running/encryption.md) of push queues and alert channels. Spool encrypts with the first key, and can decrypt with any of the keys. With `DATABASE_URL`, Spool accepts the secrets of a new push queue or channel only if this is set. `none` stores them as plain text.',
     ),
     SPOOL_PUBLIC_OPENAPI: oneOf('on', 'off')
       .default('on')
@@ -132,11 +132,11 @@ export const environmentSchema = z
       .describe(
         'Whether signing out of Spool also sends the operator to the sign-out page of the OpenID Connect provider.',
       ),
-    SPOOL_DATABASE_TLS: oneOf('off', 'required', 'verify-ca', 'verify-identity')
-      .default('off')
-      .describe(
-        'The TLS mode of the connections to the database. If `DATABASE_URL` asks for a stricter mode, Spool uses the stricter mode.',
-      ),
+    SPOOL_DATABASE_TLS: optional(
+      oneOf('off', 'preferred', 'required', 'verify-ca', 'verify-identity'),
+    ).describe(
+      'The TLS mode of the connections to the database. If `DATABASE_URL` asks for a stricter mode, Spool uses the stricter mode. If neither names a mode, it is `preferred` for a database on another host, which uses TLS if the server offers it, and otherwise `off`.',
+    ),
     SPOOL_DATABASE_TLS_CA: optional(
       pemFile('a file of certificates in PEM', (pem) => new X509Certificate(pem)),
     ).describe(
@@ -314,9 +314,9 @@ const checkDatabaseUrl = (given: Environment, addIssue: AddIssue): TlsMode | nul
 const checkDatabaseTls = (given: Environment, urlMode: TlsMode | null, addIssue: AddIssue): void => {
   const { SPOOL_DATABASE_TLS: mode, SPOOL_DATABASE_TLS_CERT: cert, SPOOL_DATABASE_TLS_KEY: key } = given;
   const files = ['SPOOL_DATABASE_TLS_CA', 'SPOOL_DATABASE_TLS_CERT', 'SPOOL_DATABASE_TLS_KEY'] as const;
-  if (mode === 'off' && urlMode === 'off') {
+  if ((mode ?? 'off') === 'off' && urlMode === 'off') {
     for (const file of files)
-      if (given[file] !== null) addIssue(file, 'needs SPOOL_DATABASE_TLS, which is off');
+      if (given[file] !== null) addIssue(file, `needs SPOOL_DATABASE_TLS, which is ${mode ?? 'not set'}`);
     return;
   }
   if (

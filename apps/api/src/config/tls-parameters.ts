@@ -126,6 +126,13 @@ const readers = new Map<string, Reader>(
   } satisfies Record<string, Reader>),
 );
 
+/** Other parameters, such as `requireSSL=false`, only refrain from asking for more. */
+const switches = new Set(['ssl', 'sslmode', 'tls', 'usessl', 'ssldisabled']);
+
+/** Whether a parameter asks for a connection without TLS. */
+export const turnsTlsOff = ({ key, value }: UrlParameter): boolean =>
+  switches.has(key) && readers.get(key)?.(value ?? 'true')?.mode === 'off';
+
 const advice =
   'Set ssl-mode to REQUIRED, VERIFY_CA or VERIFY_IDENTITY, and give the paths of files in ssl-ca, ssl-cert and ssl-key';
 

@@ -23,6 +23,7 @@ import {
 } from './server/settings.js';
 import type { Migration } from './migrations/index.js';
 import type { Sql } from './pipelined-session.js';
+import { whenServerOffersNoTls } from './server-greeting.js';
 import { statementText } from './statement-text.js';
 import driver, { type Connection as DriverConnection, type Pool, type PoolOptions } from 'mysql2';
 
@@ -82,11 +83,6 @@ const cleartextErrorOf = (error: unknown): ConfigError | null =>
       )
     : null;
 
-const withoutTls = <Server extends DatabaseServer>(server: Server): Server => ({
-  ...server,
-  tls: { mode: 'off' },
-});
-
 /**
  * The listener for errors between statements or during the close. If a connection breaks, its next statement fails. The
  * driver itself listens only for the first error, so a second would end the process.
@@ -106,8 +102,6 @@ const connect = async (server: DatabaseServer, connectTimeout: number): Promise<
     });
     return connection.on('error', ignoreError);
   } catch (error) {
-    if (offersNoTls(error) && tlsOf(server).mode === 'preferred')
-      return await connect(withoutTls(server), connectTimeout);
     throw tlsErrorOf(error) ?? cleartextErrorOf(error) ?? error;
   }
 };
@@ -185,12 +179,15 @@ const sockets = new WeakMap<object, Socket>();
  * mysql2 does not expose the sockets that it opens itself.
  */
 const socketOpenerOf =
-  ({ credentialFiles }: DatabaseServer) =>
+  (server: DatabaseServer) =>
   ({ config }: { readonly config: ConnectionOptions }): Socket => {
     // The current credentials are set here, because mysql2 has no other hook before the handshake. Each connection has
     // its own copy of the configuration.
-    Object.assign(config, credentialFiles?.read());
+    Object.assign(config, server.credentialFiles?.read());
     const socket = connectSocket(config);
+    // Each connection decides for itself, because a failover can lead to a server with other settings.
+    if (tlsOf(server).mode === 'preferred')
+      whenServerOffersNoTls(socket, () => Object.assign(config, { ssl: false }));
     sockets.set(config, socket);
     return socket;
   };
@@ -269,13 +266,7 @@ export const readDataSourceOptions = async (
 ): Promise<DataSourceOptions> => {
   const connection = await openConnection(settings);
   try {
-    // If TLS is only preferred, the pool follows this first connection: it uses TLS only if this connection did.
-    const isEncrypted = Boolean(connection.config.ssl);
-    return dataSourceOptions(
-      await readServerType(connection),
-      isEncrypted ? settings : withoutTls(settings),
-      migrations,
-    );
+    return dataSourceOptions(await readServerType(connection), settings, migrations);
   } finally {
     await connection.end();
   }

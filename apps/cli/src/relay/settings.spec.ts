@@ -107,10 +107,12 @@ const tlsWith = async (variables: Record<string, string>, url = 'postgres://a@db
   return { tls, warnings };
 };
 const required = { rejectUnauthorized: false, verifyIdentity: false };
+const preferred = { ...required, isOptional: true };
 const verified = { rejectUnauthorized: true, verifyIdentity: true };
 
 it.each([
-  [{ PGSSLMODE: '' }, null],
+  [{ PGSSLMODE: '' }, preferred],
+  [{ SPOOL_OUTBOX_DATABASE_TLS: 'off' }, null],
   [{ PGSSLMODE: 'disable', PGSSLCERT: 'absent.pem' }, null],
   [{ PGSSLMODE: 'allow' }, { ...required, isOptional: true }],
   [{ PGSSLMODE: 'prefer' }, { ...required, isOptional: true }],
@@ -133,8 +135,8 @@ it.each([
 it.each([
   [{ PGCHANNELBINDING: 'require' }, required],
   [{ PGGSSENCMODE: 'require' }, required],
-  [{ PGSERVICE: 'shop' }, null],
-  [{ SPOOL_OUTBOX_DATABASE_SSLMODE: 'require' }, null],
+  [{ PGSERVICE: 'shop' }, preferred],
+  [{ SPOOL_OUTBOX_DATABASE_SSLMODE: 'require', SPOOL_OUTBOX_DATABASE_TLS: 'off' }, null],
   [{ PGSSLCERT: 'absent.pem', PGSSLMODE: 'require' }, required],
   [{ PGSSLROOTCERT: 'absent.pem', PGSSLMODE: 'require' }, required],
 ])('warns of the part of %j that it cannot follow', async (variables, tls) => {
@@ -147,5 +149,18 @@ it.each([
 it('refuses an unknown PGSSLMODE, except on MySQL', async () => {
   const variables = { PGSSLMODE: 'true', PGSERVICE: 'shop' };
   await expect(tlsWith(variables)).rejects.toThrow('PGSSLMODE must be one of disable, allow');
-  expect(await tlsWith(variables, 'mysql://a@db/shop')).toEqual({ tls: null, warnings: [] });
+  expect(await tlsWith(variables, 'mysql://a@db/shop')).toEqual({ tls: preferred, warnings: [] });
+});
+
+it.each(['mysql://a@localhost/shop', 'postgres://a@127.0.0.1/shop', 'mysql://a@db/shop?ssl-mode=DISABLED'])(
+  'uses no TLS for %s',
+  async (url) => {
+    expect((await tlsWith({}, url)).tls).toBeNull();
+  },
+);
+
+it('refuses another name for the mode of TLS, if nothing else sets the mode', async () => {
+  await expect(tlsWith({ SPOOL_OUTBOX_DATABASE_SSL: 'required' })).rejects.toThrow(
+    'set SPOOL_OUTBOX_DATABASE_TLS',
+  );
 });

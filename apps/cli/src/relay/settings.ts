@@ -45,7 +45,7 @@ export const readDatabaseSettings = async (
     );
   const { parameters, ...url } = readUrl(text, environment);
   const { dialect, host, socketPath } = url;
-  const wanted = await readTls(environment, parameters, dialect, warn);
+  const wanted = await readTls(environment, parameters, url, warn);
   // PostgreSQL has no TLS on a socket, and MySQL's client uses it there only on demand.
   const isPlain = socketPath !== undefined && (dialect === 'postgres' || wanted?.isOptional === true);
   const tls = isPlain ? null : wanted;

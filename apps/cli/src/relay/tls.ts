@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import type { Dialect } from '@spool/client/outbox';
 import {
+  defaultTlsMode,
   strictest,
   type TlsMode,
   tlsModeNamed,
@@ -143,18 +144,30 @@ const withPostgresFiles = async (
 export const readTls = async (
   variables: NodeJS.ProcessEnv,
   parameters: URLSearchParams,
-  dialect: Dialect,
+  {
+    dialect,
+    host,
+    socketPath,
+  }: { readonly dialect: Dialect; readonly host: string; readonly socketPath?: string | undefined },
   warn: Warn,
 ): Promise<Tls | null> => {
   const environment = { ...variables };
   for (const [parameter, name] of variablesOfParameters[dialect])
     environment[name] = parameters.get(parameter) || variables[name];
   const postgres = dialect === 'postgres' ? environment : {};
+  const urlModes = urlModesOf(parameters);
+  const isNamed = urlModes.length > 0 || Boolean(postgres['PGSSLMODE']);
+  const byDefault = isNamed ? 'off' : defaultTlsMode(host, socketPath !== undefined);
   const mode = strictest(
-    tlsModeOf(environment[`${prefix}_TLS`] || 'off', `${prefix}_TLS`),
-    ...urlModesOf(parameters),
+    tlsModeOf(environment[`${prefix}_TLS`] || byDefault, `${prefix}_TLS`),
+    ...urlModes,
     ...postgresModesOf(postgres),
   );
+  const misnamed = Object.keys(environment).find(
+    (name) => environment[name] && unsupported.own.test(`${name}=`),
+  );
+  if (misnamed !== undefined && !isNamed && !environment[`${prefix}_TLS`])
+    throw usageError(`${misnamed} is not a setting of the relay: set ${prefix}_TLS, or remove it.`);
   for (const [name, value] of Object.entries(environment))
     if (
       value &&

@@ -23,3 +23,7 @@ export const strictest = (...modes: readonly TlsMode[]): TlsMode =>
 
 export const verifiesCertificate = (mode: TlsMode): boolean =>
   mode === 'verify-ca' || mode === 'verify-identity';
+
+/** The mode where no setting names one. A connection that stays on this machine gains nothing from TLS. */
+export const defaultTlsMode = (host: string, hasSocket: boolean): TlsMode =>
+  hasSocket || /^(localhost|127(\.\d+){3}|::1)$/i.test(host) ? 'off' : 'preferred';

@@ -127,7 +127,16 @@ afterAll(async () => {
   await rm(directory, { recursive: true, force: true });
 });
 
+/** Spool takes this address for another host, although it leads to this machine. */
+const onAnotherHost = (url: string): string => url.replace(/@[^@:]+:(\d+)/, '@0.0.0.0:$1');
+
 describe('A database that requires TLS', () => {
+  it('is reached without any setting on another host, also by a program', async () => {
+    const url = onAnotherHost(urlFor('root'));
+    expect(await tryToServe({ DATABASE_URL: url }, cipherOf)).not.toBe('');
+    expect((await runProgram('check', [], url)).code).toBe(0);
+  });
+
   it('is used over both pools', async () => {
     const { app } = application;
     expect(await cipherOf(app.get(Database))).not.toBe('');
@@ -221,9 +230,17 @@ describe('TLS that only DATABASE_URL asks for', () => {
     const withoutTls = database.kind === 'mariadb' ? '--skip-ssl' : '--tls-version=';
     const plain = await DatabaseServer.start(database.kind, directory, [withoutTls]);
     try {
+      const countAborted = () =>
+        withDatabase({ url: plain.url }, ({ dataSource }) =>
+          dataSource.query("SHOW GLOBAL STATUS LIKE 'Aborted_connects'"),
+        );
+      const before = await countAborted();
+      expect(await cipherAt({ DATABASE_URL: `${plain.url}?ssl-mode=PREFERRED` })).toBe('');
+      // The server blocks a host after many handshakes that were given up.
+      expect(await cipherAt({ DATABASE_URL: onAnotherHost(plain.url) })).toBe('');
+      expect(await countAborted()).toEqual(before);
       const refusal = cipherAt({ DATABASE_URL: `${plain.url}?ssl-mode=REQUIRED` });
       await expect(refusal).rejects.toThrow('It offers no TLS');
-      expect(await cipherAt({ DATABASE_URL: `${plain.url}?ssl-mode=PREFERRED` })).toBe('');
     } finally {
       await plain.close();
     }
