@@ -1,5 +1,7 @@
 # seekdb, the single-node edition of OceanBase, and one Spool on http://localhost:3000:
 #   docker compose -f docker/compose.oceanbase.yaml up --build
+# This prints the first password and API key:
+#   docker compose -f docker/compose.oceanbase.yaml exec spool cat /var/lib/spool/first-credentials.json
 # Its makers offer the image for trials only. Use letters and digits in SPOOL_DATABASE_PASSWORD.
 name: spool-oceanbase
 

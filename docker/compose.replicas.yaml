@@ -1,6 +1,8 @@
 # MySQL and three replicas behind HAProxy on http://localhost:3000:
 #   docker compose -f docker/compose.replicas.yaml up --build
-# One after the other, each when the proxy logs that the one before is UP:
+# This prints the first password and API key:
+#   docker compose -f docker/compose.replicas.yaml exec spool-1 cat /var/lib/spool/first-credentials.json
+# Restart the replicas one after the other, each when the proxy logs that the one before is UP:
 #   docker compose -f docker/compose.replicas.yaml restart spool-1
 name: spool-replicas
 
@@ -18,6 +20,7 @@ x-replica: &replica
     DATABASE_URL: mysql://spool@database:3306/spool
     SPOOL_DATABASE_PASSWORD: ${SPOOL_DATABASE_PASSWORD:-spool}
     SPOOL_PUSH_ALLOW: ${SPOOL_PUSH_ALLOW:-}
+    # Push queues and alert channels with secrets need it (docs/running/encryption.md).
     SPOOL_ENCRYPTION_KEY: ${SPOOL_ENCRYPTION_KEY:-}
     SPOOL_DRAIN_DELAY_MS: '4000'
     SPOOL_TRUSTED_PROXIES: 172.30.99.0/24

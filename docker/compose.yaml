@@ -1,6 +1,8 @@
 # MySQL and one Spool on http://localhost:3000:
 #   docker compose -f docker/compose.yaml up --build
-# The first credentials are in the log of the service `spool`. Only other containers reach the database.
+# This prints the first password and API key:
+#   docker compose -f docker/compose.yaml exec spool cat /var/lib/spool/first-credentials.json
+# Only other containers reach the database.
 # Unless this is a trial, set SPOOL_DATABASE_PASSWORD before the first start, because MySQL creates Spool's
 # account with that password. In a file .env, put the password in single quotes if it contains $ or #.
 name: spool
@@ -53,10 +55,11 @@ services:
       database:
         condition: service_healthy
     environment:
-      # A database beyond this machine: SPOOL_DATABASE_TLS and its files (docs/running/connecting.md).
+      # To verify a database beyond this machine: SPOOL_DATABASE_TLS and its files (docs/running/connecting.md).
       DATABASE_URL: mysql://spool@database:3306/spool
       SPOOL_DATABASE_PASSWORD: ${SPOOL_DATABASE_PASSWORD:-spool}
       SPOOL_PUSH_ALLOW: ${SPOOL_PUSH_ALLOW:-}
+      # Push queues and alert channels with secrets need it (docs/running/encryption.md).
       SPOOL_ENCRYPTION_KEY: ${SPOOL_ENCRYPTION_KEY:-}
     ports:
       - '127.0.0.1:${SPOOL_PORT:-3000}:3000'

@@ -1,5 +1,5 @@
 /** Uses an installed package as its user would, from the first start to a restore. */
-import { existsSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from '@jest/globals';
 import { findFreePort } from '@spool/test-bed/replica.js';
@@ -55,7 +55,11 @@ export const expectToWork = async (folder: string): Promise<void> => {
   for (const step of ['"charge"', '"ship"'])
     await spool('enqueue', 'orders', step, '--thread', 'customer-42');
   expect(await run(folder, 'node', 'worker.js')).toBe('charge\nship\n');
-  await restartInBrowser(url, /password (\S+)/.exec(first.output)?.[1] ?? '');
+  const { password } = JSON.parse(
+    readFileSync(path.join(folder, '.data/first-credentials.json'), 'utf8'),
+  ) as { password: string };
+  expect(first.output).not.toContain(password);
+  await restartInBrowser(url, password);
   expect(await spool('check')).toContain('No inconsistencies.');
   await spool('backup', 'shop.backup');
   await stop(first.server);

@@ -8,17 +8,21 @@ const print = (text: string): void => {
 };
 
 /**
- * On the first start, prints the generated admin password and API key. Values that came from the settings are not
- * printed. Credentials never go through the logger.
+ * On the first start, says how to sign in. The generated password and API key go only to a terminal, because any other
+ * output ends up in a log. Values that came from the settings are never printed.
  */
 const printFirstCredentials = async ({ firstCredentials, parts }: SpoolApplication): Promise<void> => {
   if (firstCredentials === null) return;
   const { username, password, apiKey } = firstCredentials;
   const { adminPassword, apiKey: givenKey, dataDirectory } = parts.config;
+  const file = `${dataDirectory}/first-credentials.json`;
   print(
-    `This is the first start. Sign in as "${username}" with the password ${adminPassword === null ? password : 'of SPOOL_ADMIN_PASSWORD'}\n` +
-      `API key: ${givenKey === null ? apiKey : 'the one of SPOOL_API_KEY'}\n` +
-      `Both are kept in ${dataDirectory}/first-credentials.json and not shown again.`,
+    process.stdout.isTTY
+      ? `This is the first start. Sign in as "${username}" with the password ${adminPassword === null ? password : 'of SPOOL_ADMIN_PASSWORD'}\n` +
+          `API key: ${givenKey === null ? apiKey : 'the one of SPOOL_API_KEY'}\n` +
+          `Both are kept in ${file} and not shown again.`
+      : `This is the first start. The password of "${username}" and an API key are in ${file}.\n` +
+          'If that file is gone, "spool reset-admin" prints a new password.',
   );
   // A weak password only causes a warning, because a service that does not start helps nobody.
   const weakness = adminPassword === null ? null : await weaknessOf(adminPassword, username);

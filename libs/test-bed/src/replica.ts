@@ -4,6 +4,10 @@ import { fileURLToPath } from 'node:url';
 import { callerOf, type Call } from './caller.js';
 import { findFreePort } from './machine.js';
 
+/** An installation that may reach endpoints stores their secrets as plain text, unless its environment has a key. */
+export const encryptionFor = (environment: Readonly<Record<string, string>> = {}): Record<string, string> =>
+  'SPOOL_PUSH_ALLOW' in environment ? { SPOOL_ENCRYPTION_KEY: 'none' } : {};
+
 export { findFreePort };
 
 const readyText = 'Spool is ready at ';
@@ -75,6 +79,7 @@ const startOn = async (port: number, options: ReplicaOptions): Promise<Replica> 
         SPOOL_LOG_LEVEL: 'error',
         // Most runs start replicas while leases are held, and wait for those leases to lapse.
         SPOOL_LEASE_GRACE_MS: '0',
+        ...encryptionFor(options.environment),
         ...options.environment,
       },
       stdio: ['ignore', 'pipe', 'pipe'],

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll } from '@jest/globals';
 import { type Call, callerOf } from '@spool/test-bed/caller.js';
+import { encryptionFor } from '@spool/test-bed/replica.js';
 import { createConnection } from 'mysql2/promise';
 import { generateApiKey, writeApiKey } from '@spool/api/shared/credentials.js';
 import { type Config, readConfig } from '@spool/api/config/config.js';
@@ -159,6 +160,7 @@ export const startSpool = async (options: TestSpoolOptions = {}): Promise<TestSp
     SPOOL_LOG_LEVEL: 'error',
     // Tests move the times of leases into the past, and stop the job that tells an idle replica from an outage.
     SPOOL_LEASE_GRACE_MS: '0',
+    ...encryptionFor(options.environment),
     ...options.environment,
   });
   const first = await startOne(config, apiKey);

@@ -1,5 +1,5 @@
 /** The part of the demo without a worker: Spool posts the orders itself. */
-import { createHmac, randomBytes } from 'node:crypto';
+import { createHmac } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import { type SpoolClient, SpoolProblem } from '@spool/client';
 import { print, untilIdle } from './demo.js';
@@ -13,7 +13,8 @@ const testOrder: Order = { customer: 'nobody', order: -1 };
 const statusOf = (order: number): number =>
   order !== testOrder.order && Math.random() * failsOneIn < 1 ? 503 : 204;
 
-const signingKey = randomBytes(32);
+/** Spool generates the secret, because a given one would need `SPOOL_ENCRYPTION_KEY`. */
+let signingKey = Buffer.alloc(0);
 
 /** A real receiver uses a library of Standard Webhooks, which also checks the time. */
 const isSigned = (body: string, headers: IncomingHttpHeaders): boolean => {
@@ -27,7 +28,7 @@ const isSigned = (body: string, headers: IncomingHttpHeaders): boolean => {
 const setUpPush = async (client: SpoolClient, queue: string, { url }: Receiver): Promise<string | null> => {
   try {
     await client.queues.put(queue, {
-      push: { url, secret: `whsec_${signingKey.toString('base64')}`, concurrency: 50 },
+      push: { url, concurrency: 50 },
       maxAttempts: 20,
       backoff: { type: 'fixed', initialMs: 200 },
       threadScope: 'queue',
@@ -37,6 +38,8 @@ const setUpPush = async (client: SpoolClient, queue: string, { url }: Receiver):
     if (!(error instanceof SpoolProblem) || error.status >= 500) throw error;
     return error.errors[0]?.message ?? error.detail;
   }
+  const { secret } = await client.queues.pushSecret(queue);
+  signingKey = Buffer.from(secret.replace(/^whsec_/, ''), 'base64');
   const { error } = await client.queues.testPush(queue, { payload: testOrder });
   if (error === null) return null;
   await client.queues.delete(queue);

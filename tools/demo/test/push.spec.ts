@@ -15,7 +15,7 @@ describe.each([
   ['127.0.0.1', /yes {2}with push, every order was delivered \(0 of 200 missing\)/],
   ['', /leaves out push delivery: .*SPOOL_PUSH_ALLOW/],
 ])('The demo of push with SPOOL_PUSH_ALLOW=%s', (allowed, expected) => {
-  const spool = setUpSpool({ environment: { SPOOL_PUSH_ALLOW: allowed } });
+  const spool = setUpSpool({ environment: { SPOOL_PUSH_ALLOW: allowed, SPOOL_ENCRYPTION_KEY: '' } });
 
   it('says what happened, and exits with 0', async () => {
     const env = { SPOOL_URL: spool.url, SPOOL_API_KEY: spool.apiKey };

@@ -42,7 +42,8 @@ const providers: Provider[] = [
   {
     provide: Keyring,
     inject: [CONFIG],
-    useFactory: ({ encryptionKeys }: Config) => new Keyring(encryptionKeys),
+    useFactory: ({ encryptionKeys, hasPrivateDatabase }: Config) =>
+      new Keyring(encryptionKeys, hasPrivateDatabase),
   },
   {
     provide: Cursors,

@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto';
 import { decrypt, encrypt } from './encryption.js';
-import { SpoolError } from './spool-error.js';
+import { SpoolError, validationFailed } from './spool-error.js';
 
 /** The entry of `SPOOL_ENCRYPTION_KEY` that stands for plain text. */
 export const noKey = 'none';
@@ -56,7 +56,11 @@ export class Keyring {
   readonly ids: readonly string[];
   readonly #keys = new Map<string, Buffer>();
 
-  constructor(entries: readonly string[]) {
+  /** The private database needs no key, because the key would lie in the same folder. */
+  constructor(
+    entries: readonly string[],
+    private readonly hasPrivateDatabase = false,
+  ) {
     this.ids = entries.map((entry) => {
       const key = bytesOf(entry);
       if (key === null) return noKey;
@@ -69,6 +73,17 @@ export class Keyring {
   /** The id of the key that encrypts, or `none`. */
   get firstId(): string {
     return this.ids[0] ?? noKey;
+  }
+
+  /**
+   * Throws `validation_failed` for the new secret at `path` of a request, unless the operator has set a key or has chosen
+   * plain text. Spool generates no key, because a key that nobody knows of would get lost.
+   */
+  requireSetting(path: string): void {
+    if (this.ids.length > 0 || this.hasPrivateDatabase) return;
+    const message =
+      'This secret would be stored as plain text, also in every backup. Generate a key with "openssl rand -base64 32", keep a copy of it, set it as SPOOL_ENCRYPTION_KEY of every replica, and restart them. To store secrets as plain text, set SPOOL_ENCRYPTION_KEY=none.';
+    throw validationFailed([{ path, message }]);
   }
 
   /** Encrypts a secret with the first key. Returns the secret unchanged if encryption is off. */

@@ -55,16 +55,17 @@ beforeAll(() => Promise.all([start('a'), start('b'), start('c')]));
 afterAll(() => Promise.all(replicas.map((replica) => replica.kill())));
 
 describe('The first start of three replicas at once', () => {
-  it('creates the first credentials once, prints them once, and stores them readable by their owner only', async () => {
+  it('creates the first credentials once, names their file in the log, and stores them readable by their owner only', async () => {
     const files = await credentialFiles();
     expect(files).toHaveLength(1);
     const [file = ''] = files;
     expect((await stat(file)).mode & 0o777).toBe(0o600);
     const credentials = await readCredentials(file);
     expect(Object.keys(credentials)).toEqual(['url', 'username', 'password', 'apiKey']);
-    const printed = replicas.filter((replica) => replica.output().includes(credentials.apiKey));
-    expect(printed.map((replica) => replica.url)).toEqual([credentials.url]);
-    expect(printed[0]?.output().split(credentials.password)).toHaveLength(2);
+    const naming = replicas.filter((replica) => replica.output().includes(file));
+    expect(naming.map((replica) => replica.url)).toEqual([credentials.url]);
+    const log = replicas.map((replica) => replica.output()).join('');
+    for (const secret of [credentials.password, credentials.apiKey]) expect(log).not.toContain(secret);
   });
 
   it('creates credentials that every replica accepts', async () => {
@@ -133,7 +134,7 @@ describe('A first start', () => {
     await replica.kill();
 
     const output = replica.output();
-    expect(output).toMatch(/This is the first start\..* with the password of SPOOL_ADMIN_PASSWORD/);
+    expect(output).toMatch(/This is the first start\..*first-credentials\.json/);
     expect(output).toMatch(/"level":"warn".*SPOOL_ADMIN_PASSWORD.*most common passwords/);
     for (const secret of [password, apiKey]) expect(output).not.toContain(secret);
   });

@@ -67,6 +67,10 @@ const withKeptUrl = (stored: ChannelRecord | null, { type }: AlertChannelConfigu
   throw validationFailed([{ path: '/url', message }]);
 };
 
+/** The path of a webhook's URL is often its token. The URL of a mail server is secret only with an account. */
+const hasSecretUrl = ({ settings, url }: Pick<ChannelTarget, 'settings' | 'url'>): boolean =>
+  settings.type !== 'email' || url.includes('@');
+
 const requireRoom = async (sql: Sql): Promise<void> => {
   if ((await listChannels(sql)).length >= limits.alertChannels)
     throw new SpoolError(
@@ -97,8 +101,8 @@ export class AlertChannelsService {
   }
 
   /**
-   * Creates or replaces a channel. Throws `validation_failed` if Spool is not allowed to connect to its URL, and
-   * `conflict` if there are too many channels.
+   * Creates or replaces a channel. Throws `validation_failed` if Spool is not allowed to connect to its URL or to store
+   * it, and `conflict` if there are too many channels.
    */
   async put(
     name: string,
@@ -136,6 +140,7 @@ export class AlertChannelsService {
     const { keyring } = this;
     const secret = newSigningSecret();
     if (stored === null) await requireRoom(sql);
+    if (stored === null && hasSecretUrl(channel)) keyring.requireSetting('/url');
     storeChannel(sql, keyring, { ...channel, secret });
     // Replace a signing secret that cannot be decrypted, unless the channel was and still is a webhook. A webhook's
     // receiver verifies messages with that secret, so only an explicit rotation may replace it.

@@ -114,8 +114,14 @@ const keepsSecrets = ({ url, headers, secret }: QueuePushRequest, shown: QueuePu
   (headers === undefined || isDeepStrictEqual(headers, shown.headers)) &&
   !isGiven(secret);
 
-const givesSecrets = ({ url, headers = {}, secret }: QueuePushRequest): boolean =>
-  shownUrlOf(url) !== new URL(url).href || [secret, ...Object.values(headers)].some(isGiven);
+/** Returns the paths of the fields in which a request gives a secret. */
+const givenPartsOf = ({ url, headers = {}, secret }: QueuePushRequest): string[] => [
+  ...(shownUrlOf(url) === new URL(url).href ? [] : ['/push/url']),
+  ...Object.keys(headers)
+    .filter((name) => isGiven(headers[name]))
+    .map((name) => `/push/headers/${name}`),
+  ...(isGiven(secret) ? ['/push/secret'] : []),
+];
 
 /**
  * Returns the signing secrets to store, generating a secret if none is given or stored. Throws `validation_failed` if
@@ -194,6 +200,9 @@ const planPush = async (
   requireEveryQueue();
   const before = await readStored(sql, keyring, current, given.push);
   const address = addressOf(settings, before);
+  // A queue that pushes already must be able to replace a secret that has leaked.
+  const [newSecret] = present === null ? givenPartsOf(given.push) : [];
+  if (newSecret !== undefined) keyring.requireSetting(newSecret);
   return {
     shown: { ...settings, url: shownUrlOf(address.url), headers: hiddenHeadersOf(address.headers) },
     before,
@@ -232,7 +241,7 @@ export const checkPush = async (
     return { warnings: [], unchangedSecrets: unchangedPartsOf(plan).filter(isAsked) };
   }
   const warning = `Only an admin of every queue may compare or change push secrets. Send "${hiddenValue}" to keep a stored secret.`;
-  return { warnings: givesSecrets(given.push) ? [warning] : [], unchangedSecrets: [] };
+  return { warnings: givenPartsOf(given.push).length > 0 ? [warning] : [], unchangedSecrets: [] };
 };
 
 /**

@@ -138,7 +138,7 @@ let plain: Replica;
 
 beforeEach(async () => {
   receiver = await startReceiver();
-  plain = await start();
+  plain = await start('none');
   for (const table of ['queues', 'push_targets', 'alert_channels']) await plain.query(`DELETE FROM ${table}`);
   await plain.query('UPDATE schema_floor SET floor = 1764630000000');
 });
