@@ -232,6 +232,10 @@ describe('The values', () => {
     ['ingress: { enabled: true }', 'ingress.hosts'],
     ['httpRoute: { enabled: true, parentRefs: [{ name: a }] }', 'publicUrl'],
     ['{ publicUrl: https://a.example, httpRoute: { enabled: true } }', 'httpRoute.parentRefs'],
+    [
+      '{ publicUrl: https://a.example, httpRoute: { enabled: true, parentRefs: [{ name: a }] } }',
+      'sectionName',
+    ],
     ['httpRoute: { timeout: 60 }', 'timeout'],
     ['httpRoute: { timeout: 1d }', 'timeout'],
     ['networkPolicy: { fromRanges: [10.0.0.1] }', 'fromRanges'],
@@ -305,7 +309,7 @@ describe.each([
 ])('The public address %s', (publicUrl, publicPath) => {
   const manifests = render(`
 publicUrl: ${publicUrl}
-httpRoute: { enabled: true, parentRefs: [{ name: company }] }
+httpRoute: { enabled: true, parentRefs: [{ name: company, sectionName: https }] }
 ingress:
   enabled: true
   hosts: [{ host: tools.example }, { host: other.example }, {}, { host: tools.example, paths: [{ path: /v1 }] }]
@@ -318,7 +322,7 @@ ingress:
 
   it('gives the route its host and path', () => {
     expect(at(manifests, 'HTTPRoute.spec')).toEqual({
-      parentRefs: [{ name: 'company' }],
+      parentRefs: [{ name: 'company', sectionName: 'https' }],
       hostnames: ['tools.example'],
       rules: [
         {
@@ -343,7 +347,7 @@ describe('The route', () => {
     ['null', { request: '1h' }],
     ["''", undefined],
   ])('with the timeout %s has the timeouts %j', (timeout, timeouts) => {
-    const route = `{ enabled: true, parentRefs: [{ name: a }], timeout: ${timeout} }`;
+    const route = `{ enabled: true, parentRefs: [{ name: a, port: 443 }], timeout: ${timeout} }`;
     const manifests = render(`{ publicUrl: https://a.example, httpRoute: ${route} }`);
     expect(at(manifests, 'HTTPRoute.spec.rules.0.timeouts')).toEqual(timeouts);
   });

@@ -105,7 +105,7 @@ describe('The strict validation of Kubernetes', () => {
     ['tolerations: [{ operator: Exists, efect: NoSchedule }]', 'efect'],
     ['securityContext: { allowPrivilegeEscalation: true }', 'would violate PodSecurity'],
     [
-      '{ publicUrl: https://a.example, httpRoute: { enabled: true, parentRefs: [{ name: a, section: b }] } }',
+      '{ publicUrl: https://a.example, httpRoute: { enabled: true, parentRefs: [{ name: a, port: 443, section: b }] } }',
       'section',
     ],
   ])('refuses %j', async (values, reason) => {

@@ -1,5 +1,7 @@
 // @slow It starts nginx, three replicas and a browser.
+import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { describe, expect, it } from '@jest/globals';
 import { LongPollQueues } from '@spool/api/core/long-poll/long-poll-queues.js';
@@ -213,11 +215,47 @@ describe('nginx', () => {
     expect(response).toMatchObject({ status: 200, body: { tasks: [] } });
   });
 
+  it('passes on a filter of 100 long names', async () => {
+    const queues = Array.from({ length: 100 }, (_, n) => `${n}`.padStart(100, 'q'));
+    for (const queue of queues) await stage().client.queues.put(queue, {});
+    expect((await stage().call('GET', `/v1/dead-tasks?queues=${queues.join()}`)).status).toBe(200);
+  });
+
+  it.each([
+    ['GET', 3],
+    ['PUT', 1],
+    ['DELETE', 1],
+    ['POST', 1],
+  ])('sends a %s %i times if the replicas drop it', async (method, times) => {
+    let received = 0;
+    const servers = [0, 1, 2].map(() =>
+      createServer((request, response) => {
+        if (request.url !== '/dropped') return void response.end();
+        received += 1;
+        request.socket.destroy();
+      }).listen(0, '127.0.0.1'),
+    );
+    await Promise.all(servers.map((server) => once(server, 'listening')));
+    const replicas = servers.map((server) => `http://127.0.0.1:${server.address().port}`);
+    const nginx = await startNginx({ port: await findFreePort(), locationOf: atRoot.locationOf, replicas });
+    try {
+      const { statusCode } = await nginx.send({ method, path: '/dropped' });
+      expect([statusCode, received]).toEqual([502, times]);
+    } finally {
+      await nginx.close();
+      for (const server of servers) server.close();
+    }
+  });
+
   it('turns to the replica that is left', async () => {
     const { call, client, siblings } = stage();
     await client.queues.put('orders', {});
     for (const sibling of siblings) await sibling.close();
-    for (const payload of [1, 2, 3])
-      expect((await call('POST', '/v1/queues/orders/tasks', JSON.stringify({ payload }))).status).toBe(201);
+    for (const payload of [1, 2, 3]) {
+      const task = JSON.stringify({ payload, threadId: 'Patient/7' });
+      expect((await call('POST', '/v1/queues/orders/tasks', task)).status).toBe(201);
+      expect((await call('PUT', `/v1/queues/orders-${payload}`, '{}')).status).toBe(201);
+      expect((await call('GET', '/v1/threads/Patient%2F7')).status).toBe(200);
+    }
   });
 });

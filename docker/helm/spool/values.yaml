@@ -16,8 +16,8 @@ replicas: 3
 # A secret that you create before you install the chart. Each entry becomes a setting
 # (docs/reference/settings.md).
 # DATABASE_URL is required. SPOOL_ADMIN_PASSWORD and SPOOL_API_KEY are for the first start. Without them,
-# Spool generates both and prints them in the log of one pod. SPOOL_ENCRYPTION_KEY encrypts the stored secrets
-# of pushes and alerts (docs/running/encryption.md).
+# run `spool reset-admin` in a pod to get a password. Push queues and alert channels with secrets need
+# SPOOL_ENCRYPTION_KEY (docs/running/encryption.md).
 # If a value below and the secret both define a setting, the value is used. An empty or null value leaves the
 # setting to the secret. Restart the pods after you change the secret.
 existingSecret: spool
@@ -46,7 +46,7 @@ databasePoolSize: null
 
 # Encrypts the database connections of the replicas and the migration job (docs/running/connecting.md).
 databaseTls:
-  # off, required, verify-ca or verify-identity.
+  # off, preferred, required, verify-ca or verify-identity. By default, Spool uses TLS if the server offers it.
   mode: ''
   # A secret of yours. Its entry ca.pem is the certificate of the authority that signed the database's
   # certificate.
@@ -84,7 +84,7 @@ ingress:
 # set its fromNamespace to the namespace of the gateway's pods, or set its fromRanges.
 httpRoute:
   enabled: false
-  # The gateways, such as [{ name: company, namespace: gateways, sectionName: https }].
+  # The gateways and their HTTPS listeners, such as [{ name: company, namespace: gateways, sectionName: https }].
   parentRefs: []
   # The default is the host of publicUrl.
   hostnames: []

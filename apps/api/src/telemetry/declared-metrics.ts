@@ -78,7 +78,7 @@ export const metricsOfInstallation = {
   spool_queues_folded_in_trouble: {
     type: 'gauge',
     labels: ['trouble'],
-    help: 'The number of queues in `(other)` that meet the condition of `SpoolQueueWithoutWorkers` (`no_workers`) or `SpoolDeadTasksRise` (`dead_tasks_rise`).',
+    help: 'The number of queues in `(other)` that meet the condition of `SpoolQueueWithoutWorkers` with a task that is ready for five minutes (`no_workers`), or `SpoolDeadTasksRise` (`dead_tasks_rise`).',
   },
 } as const;
 

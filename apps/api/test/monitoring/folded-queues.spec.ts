@@ -47,6 +47,16 @@ describe('Folded queues in Prometheus', () => {
     for (const calls of [here, new TaskCalls(sibling.call)])
       await calls.fail(await calls.dequeue('dying', { max: 6 }));
 
+    await untilValues('spool_queues_folded_in_trouble{trouble="dead_tasks_rise"}', ['1', '1']);
+    expect(await prometheus.query('spool_queues_folded_in_trouble{trouble="no_workers"}')).toEqual([
+      '0',
+      '0',
+    ]);
+    await spool.database.write((sql) =>
+      sql.rows(`UPDATE tasks SET ready_at = ready_at - INTERVAL 5 MINUTE, scheduled_at = scheduled_at - INTERVAL 5 MINUTE,
+          enqueued_at = enqueued_at - INTERVAL 5 MINUTE`),
+    );
+
     const names = async () => (await prometheus.firing()).map(({ alertname }) => alertname);
     await until(
       'both alerts',

@@ -2,7 +2,13 @@
 {{- if $route.enabled }}
 {{- $_ := required "httpRoute.enabled needs publicUrl, from which the route takes its host and path" .Values.publicUrl }}
 {{- if not $route.parentRefs }}
-{{- fail "httpRoute.enabled needs httpRoute.parentRefs, such as [{ name: company, namespace: gateways }]" }}
+{{- fail "httpRoute.enabled needs httpRoute.parentRefs, such as [{ name: company, namespace: gateways, sectionName: https }]" }}
+{{- end }}
+{{- /* A route that names no listener attaches to all of them, and would also serve plain HTTP. */}}
+{{- range $route.parentRefs }}
+{{- if and (hasPrefix "https:" (lower $.Values.publicUrl)) (not (or .sectionName .port)) }}
+{{- fail "Each of httpRoute.parentRefs needs the sectionName or the port of the gateway's HTTPS listener. Otherwise the route also serves plain HTTP" }}
+{{- end }}
 {{- end }}
 {{- $public := include "spool.publicAddress" . | fromJson }}
 apiVersion: gateway.networking.k8s.io/v1

@@ -90,9 +90,15 @@ export const installationMetrics = (
   ].join('\n');
 };
 
-/** The condition of the rule `SpoolQueueWithoutWorkers`. */
-const lacksWorkers = ({ tasks, overridden, workers, isPaused }: QueueNumbers): boolean =>
-  tasks.ready > (overridden?.count ?? 0) && workers === 0 && tasks.in_progress === 0 && !isPaused;
+/** How long the rule `SpoolQueueWithoutWorkers` waits before it fires. */
+const withoutWorkersMs = 300_000;
+
+/**
+ * The condition of that rule. A rule over the count cannot tell one queue that lacks workers for minutes from several
+ * that each lack them for a moment, so the age of the oldest ready task stands in for the rule's wait.
+ */
+const lacksWorkers = ({ tasks, oldestReadyAgeMs, workers, isPaused }: QueueNumbers): boolean =>
+  oldestReadyAgeMs >= withoutWorkersMs && workers === 0 && tasks.in_progress === 0 && !isPaused;
 
 /** The thresholds of the rule `SpoolDeadTasksRise`. */
 export const risingDeaths = { count: 10, partOfAttempts: 0.05 } as const;
