@@ -72,6 +72,19 @@ describe('spool work', () => {
     );
   });
 
+  it.each([
+    ['too large', 'head -c 70000 /dev/zero | tr "\\0" x'],
+    ['not UTF-8', "printf '\\377'"],
+  ])('completes a task whose output is %s, and stores that reason', async (reason, command) => {
+    const queue = await tasks.makeQueue();
+    const [id = ''] = idsOf(await tasks.enqueueBatch(queue, [{ payload: 1 }]));
+    await cli.run(['work', queue, '--once', '--exec', command]);
+    expect(await tasks.task(id)).toMatchObject({
+      state: 'COMPLETED',
+      resultError: expect.stringContaining(reason),
+    });
+  });
+
   it('kills the command of a deleted task, goes on, and stops at Ctrl-C', async () => {
     const queue = await tasks.makeQueue();
     const [stuck = '', next] = idsOf(await tasks.enqueueBatch(queue, [{ payload: 600 }, { payload: 0 }]));

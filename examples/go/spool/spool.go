@@ -70,7 +70,8 @@ func NewClient(serverURL, apiKey string) (*Client, error) {
 			Proxy:               http.ProxyFromEnvironment,
 			MaxIdleConnsPerHost: 100,
 			IdleConnTimeout:     30 * time.Second,
-			// Go continues a handshake after the context of its request has ended.
+			// Go continues a dial and a handshake after the context of its request has ended.
+			DialContext:         (&net.Dialer{Timeout: callTimeout}).DialContext,
 			TLSHandshakeTimeout: callTimeout,
 			// Without pings, HTTP/2 keeps sending requests into a dead connection.
 			HTTP2: &http.HTTP2Config{SendPingTimeout: callTimeout, PingTimeout: callTimeout / 2},
@@ -274,19 +275,25 @@ func (c *Client) EnqueueBatch(ctx context.Context, queue string, tasks []NewTask
 	return ids, err
 }
 
+// ErrResultMissing says that the work of a task is done, but its result is lost.
+var ErrResultMissing = errors.New("spool: the task completed, but its result is missing")
+
 // Wait returns the result of a task once it is completed. It returns an error
-// if the task ends in another way, or if ctx ends first.
+// if the task ends in another way, or if ctx ends first. The error is
+// ErrResultMissing if the task is completed, but its result could not be stored.
 func (c *Client) Wait(ctx context.Context, id string) (json.RawMessage, error) {
 	for {
 		var task struct {
-			State  string
-			Result json.RawMessage
-			Error  struct{ Message string }
+			State, ResultError string
+			Result             json.RawMessage
+			Error              struct{ Message string }
 		}
 		err := repeat(ctx, outagePatience, func(ctx context.Context) error {
 			return c.call(ctx, "tasks/"+url.PathEscape(id)+"?waitMs=5000", nil, nil, &task)
 		})
 		switch {
+		case err == nil && task.ResultError != "":
+			return nil, fmt.Errorf("%w: task %s: %s", ErrResultMissing, id, task.ResultError)
 		case err != nil || task.State == "COMPLETED":
 			return task.Result, err
 		case task.State != "" && task.State != "ENQUEUED" && task.State != "IN_PROGRESS":
@@ -368,7 +375,8 @@ func (t *Task) FollowUps() []FollowUp {
 }
 
 // Handler runs a task, and returns its result, which may be nil. An error or a
-// panic fails the attempt. The handler must return soon after ctx ends, and
+// panic fails the attempt, and so does a result that is an error or an
+// *http.Response whose status is not 2xx. The handler must return soon after ctx ends, and
 // context.Cause then gives ErrLeaseEnded or ErrShutdown.
 type Handler func(ctx context.Context, task *Task) (any, error)
 
@@ -376,8 +384,8 @@ var (
 	// ErrLeaseEnded says that the lease is lost or about to expire. The worker
 	// discards whatever the handler returns.
 	ErrLeaseEnded = errors.New("spool: the lease has ended")
-	// ErrShutdown says that the grace period is over. The task goes back to its
-	// queue without using up an attempt, unless the handler returns a result.
+	// ErrShutdown says that the grace period is over. If the handler has used its
+	// context or fails, the task goes back to its queue without using up an attempt.
 	ErrShutdown = errors.New("spool: the worker is shutting down")
 	// ErrHandlersStuck says that handlers keep running after their context has ended.
 	ErrHandlersStuck = errors.New("spool: handlers ignore the end of their context")
@@ -476,9 +484,6 @@ type Config struct {
 	GracePeriod time.Duration
 	// KeepaliveTimeout replaces the queue's setting of that name.
 	KeepaliveTimeout time.Duration
-	// RequireResult makes a task die if its result cannot be stored. By default
-	// the task completes without the result, and the worker logs a warning.
-	RequireResult bool
 	// Logger gets failed attempts, deaths and outages. The default is slog.Default().
 	Logger *slog.Logger
 }
@@ -816,10 +821,7 @@ func (w *Worker) process(polling, calls, handlers context.Context, l *lease) {
 	switch {
 	case o.cause == ErrLeaseEnded:
 		l.log.Warn("The lease ended before the handler, so its outcome is discarded")
-	case o.cause != nil && (o.failure != nil || o.result == nil && o.resultErr == nil):
-		if o.failure == nil {
-			l.log.Warn("The handler returned no result after the grace period, so the task will run again")
-		}
+	case o.cause != nil && (o.failure != nil || o.isHeeded):
 		l.release(calls)
 	case o.failure == nil:
 		l.complete(calls, o)
@@ -877,6 +879,53 @@ type outcome struct {
 	resultErr error // Why the result is not JSON.
 	failure   *failure
 	cause     error // Why the handler was told to stop, if it was.
+	isHeeded  bool  // Whether the handler can know that, and so may have left its work.
+}
+
+// watchedContext notes whether a handler can learn of the end of its context.
+// Passing the context on, as context.WithValue does, does not count.
+type watchedContext struct {
+	context.Context
+	isRead atomic.Bool
+}
+
+func (c *watchedContext) Done() <-chan struct{} {
+	c.isRead.Store(true)
+	return c.Context.Done()
+}
+
+func (c *watchedContext) Err() error {
+	err := c.Context.Err()
+	if err != nil {
+		c.isRead.Store(true)
+	}
+	return err
+}
+
+// Value sees the calls of context.Cause, which asks for the inner context itself.
+func (c *watchedContext) Value(key any) any {
+	value := c.Context.Value(key)
+	if value == c.Context {
+		c.isRead.Store(true)
+	}
+	return value
+}
+
+// failureIn returns the failure that a result stands for, or nil. It names only
+// the status of a response, because the URL and the body can hold secrets.
+func failureIn(result any) error {
+	if value := reflect.ValueOf(result); value.Kind() == reflect.Pointer && value.IsNil() {
+		return nil
+	}
+	if response, ok := result.(*http.Response); ok && response.StatusCode/100 != 2 {
+		if response.Body != nil {
+			response.Body.Close()
+		}
+		err := fmt.Errorf("the handler returned an HTTP response with the status %d", response.StatusCode)
+		return &failure{kind: "RESPONSE_NOT_OK", err: err}
+	}
+	err, _ := result.(error)
+	return err
 }
 
 // run calls the handler, and sends its log lines until it has returned.
@@ -889,7 +938,7 @@ func (l *lease) run(ctx, calls context.Context) outcome {
 	// The handler has its own goroutine, because runtime.Goexit cannot be recovered.
 	go func() {
 		var o outcome
-		hasReturned := false
+		hasReturned, watched := false, &watchedContext{Context: ctx}
 		defer func() {
 			if !hasReturned {
 				text := fmt.Sprint(cmp.Or[any](recover(), "the handler called runtime.Goexit"))
@@ -900,7 +949,12 @@ func (l *lease) run(ctx, calls context.Context) outcome {
 			w.update(func() { delete(w.running, l.key) })
 			done <- o
 		}()
-		if result, err := handle(ctx, l.task); err != nil {
+		result, err := handle(watched, l.task)
+		o.isHeeded = ctx.Err() != nil && watched.isRead.Load()
+		if err == nil {
+			err = failureIn(result)
+		}
+		if err != nil {
 			o.failure = failureOf(err)
 		} else if o.result, o.resultErr = encode(result); string(o.result) == "null" {
 			o.result = nil
@@ -1078,11 +1132,12 @@ func (l *lease) complete(ctx context.Context, o outcome) {
 		}
 		delete(item, "result")
 	}
-	if o.resultErr != nil && l.worker.config.RequireResult {
-		l.fail(ctx, &failure{kind: "RESULT_REFUSED", err: fmt.Errorf("the result cannot be stored: %w", o.resultErr), isFinal: true})
-		return
+	if o.resultErr != nil {
+		item["resultError"] = clean("the result cannot be stored: "+o.resultErr.Error(), 1000)
+		_, err = l.settle(ctx, "complete", item)
+		delete(item, "resultError")
 	}
-	if o.result == nil || o.resultErr != nil {
+	if o.result == nil && o.resultErr == nil || isContentRefused(err) {
 		_, err = l.settle(ctx, "complete", item)
 	}
 	isItemRefused := errorOf(err).Status == http.StatusConflict && !isLeaseGone(err)
@@ -1091,8 +1146,6 @@ func (l *lease) complete(ctx context.Context, o outcome) {
 		l.fail(ctx, &failure{kind: "FOLLOW_UP_REFUSED", err: err, isFinal: true})
 	case err != nil:
 		l.log.Warn("Spool did not confirm the completion, so the task may run again", "error", textOf(err))
-	case o.resultErr != nil:
-		l.log.Warn("The task is completed without its result", "error", textOf(o.resultErr))
 	}
 }
 

@@ -41,11 +41,12 @@ type stage struct {
 }
 
 type detail struct {
-	State   string
-	Attempt int
-	Result  json.RawMessage
-	Error   struct{ Type, Message string }
-	History []struct{ Error struct{ Stack string } }
+	State       string
+	Attempt     int
+	Result      json.RawMessage
+	ResultError string
+	Error       struct{ Type, Message string }
+	History     []struct{ Error struct{ Stack string } }
 
 	Payload                json.RawMessage
 	ScheduledAt, ExpiresAt string
@@ -168,6 +169,8 @@ func TestFailsAttemptAndKeepsSlot(t *testing.T) {
 		"formatted": {returning(nil, spool.NoRetry(fmt.Errorf("ship: %w", &orderError{"gone"}))), 1, "*test.orderError", "ship: gone"},
 		"past":      {returning(nil, spool.RetryAfter(-time.Hour, &orderError{"late"})), 2, "*test.orderError", "late"},
 		"payload":   {spool.Typed(func(context.Context, *spool.Task, int) (any, error) { return nil, nil }), 1, "INVALID_PAYLOAD", "string"},
+		"returned":  {returning(&orderError{"gone"}, nil), 2, "*test.orderError", "gone"},
+		"response":  {returning(&http.Response{StatusCode: 503}, nil), 2, "RESPONSE_NOT_OK", "503"},
 		"follow-up": {func(_ context.Context, task *spool.Task) (any, error) {
 			task.FollowUp("", spool.NewTask{Payload: math.NaN()})
 			return nil, nil
@@ -198,10 +201,48 @@ func TestCompletesWithoutResultThatCannotBeStored(t *testing.T) {
 	}
 	_, stop := s.start(spool.Config{Handlers: handlers})
 	for name := range handlers {
-		task := s.ended(spool.NewTask{Type: name})
+		id := s.enqueue(spool.NewTask{Type: name})
+		_, err := s.client.Wait(s.Context(), id)
+		task := s.read(id, 0)
 		s.check(task.State == "COMPLETED" && task.Attempt == 1 && len(task.Result) <= len("null"), name, task)
+		s.check(task.ResultError != "" && errors.Is(err, spool.ErrResultMissing), name, task, err)
 	}
-	s.check(stop() == nil && s.logged("completed without its result"))
+	s.check(stop() == nil)
+}
+
+func TestCompletesAfterStopOnlyIfHandlerNeverLooked(t *testing.T) {
+	type key struct{}
+	looks := map[string]func(context.Context){
+		"never": func(ctx context.Context) { context.WithValue(ctx, key{}, 1).Value(key{}) },
+		"done":  func(ctx context.Context) { <-ctx.Done() },
+		"err":   func(ctx context.Context) { _ = ctx.Err() },
+		"cause": func(ctx context.Context) { _ = context.Cause(ctx) },
+	}
+	s := newStage(t)
+	var started sync.WaitGroup
+	started.Add(len(looks))
+	stopped := make(chan struct{})
+	_, stop := s.start(spool.Config{GracePeriod: time.Millisecond, Fallback: func(ctx context.Context, task *spool.Task) (any, error) {
+		started.Done()
+		if task.Type == "done" {
+			<-ctx.Done()
+			close(stopped)
+		}
+		<-stopped
+		time.Sleep(50 * time.Millisecond) // The contexts of the handlers end one after another.
+		looks[task.Type](ctx)
+		return "12 of 100", nil
+	}})
+	ids := map[string]string{}
+	for name := range looks {
+		ids[name] = s.enqueue(spool.NewTask{Type: name})
+	}
+	started.Wait()
+	s.check(stop() == nil)
+	for name, id := range ids {
+		task := s.read(id, 0)
+		s.check(task.State == "COMPLETED" && name == "never" || task.State == "ENQUEUED" && name != "never", name, task)
+	}
 }
 
 func TestKeepsNumbersExactInInterfaces(t *testing.T) {

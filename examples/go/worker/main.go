@@ -40,7 +40,6 @@ func main() {
 		Queue:            os.Getenv("SPOOL_QUEUE"),
 		Fallback:         spool.Typed(wait),
 		KeepaliveTimeout: time.Duration(leaseMs) * time.Millisecond,
-		RequireResult:    true,
 	})
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM, os.Interrupt)
 	defer stop()

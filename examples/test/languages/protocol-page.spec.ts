@@ -95,9 +95,9 @@ describe('The worker on that page', () => {
     expect(calls.slice(0, 3)).toEqual(['dequeue', 'keepalive', 'exchange']);
   });
 
-  it('fails a task whose result is refused', async () => {
+  it('completes a task whose result is refused, and says why', async () => {
     const { first } = await startOn([{ ...quick, text: 'x'.repeat(70_000) }]);
-    expect((await ended(first)).error?.message).toContain('payload_too_large');
+    expect((await ended(first)).resultError).toContain('payload_too_large');
   });
 
   it('runs a task that outlasts its lease once, through 503 and lost responses', async () => {

@@ -72,14 +72,14 @@ describe('The worker in Go', () => {
     expect(worker.errors()).not.toContain('gave up');
   });
 
-  it('fails a task whose handler throws, and one whose result is refused', async () => {
+  it('fails a task whose handler throws, and completes one whose result is refused', async () => {
     const payloads = [{ seconds: 'many' }, { ...quick, text: 'x'.repeat(70_000) }, quick];
     const { first, second, third } = await startOn(payloads, { exchange: ['unavailable', 'lose'] });
     expect((await ended(third)).state).toBe('COMPLETED');
     expect(await read(first)).toMatchObject({ state: 'DEAD', history: [{ outcome: 'failed' }] });
     expect(await read(second)).toMatchObject({
-      state: 'DEAD',
-      error: { message: expect.stringContaining('result') },
+      state: 'COMPLETED',
+      resultError: expect.stringContaining('result'),
     });
   });
 

@@ -9,10 +9,11 @@ import type { CallOptions } from './transport.js';
 import { namingTask } from './waiting.js';
 import { NonRetryableError, UnusableResultError } from './worker/errors.js';
 import { watchingGenerator } from './worker/generator-handlers.js';
+import { lazyResultErrorOf } from './worker/lazy-results.js';
 import { isObservable, lastValueOf } from './worker/observables.js';
 import type { Handler, HandlerLimits, HandlersByType, WorkerTask } from './worker/options.js';
 import { storedResultOf } from './worker/stored-values.js';
-import { declareResultNeed } from './worker/worker-task.js';
+import { finishedResultOf } from './worker/worker-task.js';
 
 /** The schemas for one task type. They can come from any library that implements Standard Schema. */
 export interface JobDefinition {
@@ -278,12 +279,9 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
         () => true,
       );
     return async (task) => {
-      if (hasResult) declareResultNeed(task, needsResult);
-      // Replace the payload in place. Copying the task would call its `signal` getter, which makes the worker check the
-      // lease for no reason.
-      const returned = await handle(
-        Object.assign(task, { payload: await this.#parse(type, 'payload', task.payload) }),
-      );
+      // Replace the payload in place. Copying the task would call its `signal` getter, which counts as reading the signal.
+      const call = handle(Object.assign(task, { payload: await this.#parse(type, 'payload', task.payload) }));
+      const returned = await finishedResultOf(task, call);
       if (!hasResult) return returned;
       // If the handler returned an Observable and the schema requires a result, wait for the Observable's last value,
       // so that it can be validated. Otherwise leave the Observable for the middleware and the worker to handle.
@@ -332,13 +330,16 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
   }
 
   /**
-   * Validates the result as it will be stored. A result that cannot be stored is dropped, so it is checked as
-   * `undefined`.
+   * Validates the result as it will be stored. A result that cannot be stored completes its task with a `resultError`.
+   * If it may be unstarted work, the task completes only if its schema requires no result.
    */
   async #validateResult(type: string, result: unknown): Promise<void> {
     const { value, loss } = storedResultOf(result);
-    await this.#parse(type, 'result', value).catch((error: unknown) => {
-      throw loss === null ? error : new UnusableResultError(loss);
+    if (loss === null) await this.#parse(type, 'result', value);
+    const lazy = loss === null ? null : lazyResultErrorOf(result, false);
+    if (lazy === null) return;
+    await this.#parse(type, 'result', undefined).catch(() => {
+      throw new UnusableResultError(lazy);
     });
   }
 

@@ -255,16 +255,6 @@ describe('The other lines of a worker', () => {
     expect(allOf(errors)).not.toContain(token);
   });
 
-  it('have no token from a result that cannot be read', async () => {
-    const { lines, logger } = pinoWithLines();
-    const toJSON = () => {
-      throw failed({ headers });
-    };
-    await run(() => ({ toJSON }), logger);
-    expect(lines).toEqual([expect.stringContaining('without its result')]);
-    expect(lines.join()).not.toContain(token);
-  });
-
   it("have no token from the client's middleware", async () => {
     const { lines, logger } = pinoWithLines();
     const { work, client } = behind();

@@ -114,16 +114,17 @@ describe('A worker behind a gateway', () => {
     expect([events, memory.tasks()]).toMatchObject([[], [{ result: 'done' }, { queue: 'mail' }]]);
   });
 
-  it('lets a typed job die whose required result is refused', async () => {
+  it('completes a typed job whose result is refused, and stores why', async () => {
     const { memory, work, enqueue } = behind(firewall(406));
     const jobs = defineJobs({
       needs: { payload: z.number(), result: z.string() },
       may: { payload: z.number(), result: z.string().optional() },
     });
     for (const type of ['needs', 'may']) await enqueue(1, { type });
+    const missing = { state: 'COMPLETED', resultError: expect.stringContaining('status 406') };
     work(jobs.handlers({ needs: () => bad, may: () => bad }));
     await pass(2_000);
-    expect(memory.tasks()).toMatchObject([{ error: { type: 'UNUSABLE_RESULT' } }, { state: 'COMPLETED' }]);
+    expect(memory.tasks()).toMatchObject([missing, missing]);
   });
 
   it.each([406, 429, 500, 503])('sends the progress of others when one gets a %p', async (status) => {

@@ -96,7 +96,8 @@ describe('A handler that ignores its signal', () => {
 
   it.each([
     ['until it returns', {}, true],
-    ['only if it has no time limit', { timeoutMs: 40_000 }, false],
+    ['within a keepalive timeout of its time limit', { timeoutMs: 40_000 }, true],
+    ['no longer than that', { timeoutMs: 1_000 }, false],
   ])('gets keepalives after an outage %s', async (_, options, isKept) => {
     let isDown = true;
     let keepalives = 0;

@@ -60,6 +60,39 @@ describe('A task whose thread or id is running in the process', () => {
   });
 });
 
+describe.each([0, 5])('A handler that outlasts its timeout with lookahead %p', (lookahead) => {
+  it.each([
+    ['completes if it never looks', 20_000, false, 'COMPLETED'],
+    ['fails at its end if it has read the signal', 20_000, true, 'DEAD'],
+    ['fails after the keepalive timeout if it hangs', 60_000, false, 'DEAD'],
+  ])('keeps its thread, and %s', async (_, runMs, looks, state) => {
+    const { memory, work, enqueue, states } = behind(undefined, { lookahead, maxAttempts: 1 });
+    await enqueue(3, { threadId: 'ann' });
+    const handle = async (task: WorkerTask) => {
+      if (task.payload === 1) await sleep(runMs);
+      return looks && task.signal.aborted ? 'half' : 'all';
+    };
+    work(handle, { timeoutMs: 1_000 });
+    await pass(Math.min(runMs, 31_000) - 500);
+    expect(states()).toEqual(['COMPLETED', 'IN_PROGRESS', 'ENQUEUED']);
+    expect((await memory.client.tasks.dequeue('orders', { workerId: 'other' })).tasks).toEqual([]);
+    await pass(1_000);
+    expect(states()[1]).toBe(state);
+    expect(memory.tasks()[1]?.error?.type).toBe(state === 'DEAD' ? 'HANDLER_TIMEOUT' : undefined);
+    await pass(40_000);
+  });
+
+  it('keeps its lease through a stop', async () => {
+    const { work, enqueue, states } = behind(undefined, { lookahead });
+    await enqueue(2, { threadId: 'ann' });
+    const worker = work(() => sleep(20_000), { timeoutMs: 1_000 });
+    await pass(2_000);
+    await Promise.all([worker.stop({ graceMs: 1_000 }), pass(2_000)]);
+    expect(states()).toEqual(['IN_PROGRESS', 'ENQUEUED']);
+    await pass(20_000);
+  });
+});
+
 describe('A task behind a handler that hangs', () => {
   it.each([
     { threadId: null, slots: [2], queue: {} },
@@ -74,6 +107,7 @@ describe('A task behind a handler that hangs', () => {
         ({ url }) => void (releases += Number(url.endsWith('/release'))),
         {
           backoff: { type: 'fixed', initialMs: 0 },
+          keepaliveTimeoutMs: 1_500,
           ...queue,
         },
       );
@@ -105,7 +139,7 @@ describe('A worker whose handlers hang', () => {
     ['all', { concurrency: 2 }, {}, /queue orders ignore/],
     ['all of a type', {}, { concurrency: 2 }, /for the type video/],
   ])('has a problem and takes no task while %s do', async (_, ofWorker, ofType, message) => {
-    const { work, enqueue, states } = behind(undefined, { maxAttempts: 1 });
+    const { work, enqueue, states } = behind(undefined, { maxAttempts: 1, keepaliveTimeoutMs: 1_000 });
     const worker = work({ video: { handle: () => sleep(20_000), timeoutMs: 1_000, ...ofType } }, ofWorker);
     await enqueue(1, { type: 'video' });
     await pass(2_000);
@@ -115,9 +149,9 @@ describe('A worker whose handlers hang', () => {
     await pass(1_000);
     expect(worker.problem?.message).toMatch(message);
     await enqueue(1, { type: 'video' });
-    await pass(100);
+    await pass(600);
     expect(states()).toEqual(['DEAD', 'DEAD', 'ENQUEUED']);
-    await pass(16_100);
+    await pass(15_600);
     expect(worker.problem).toBeNull();
     await pass(21_000);
   });

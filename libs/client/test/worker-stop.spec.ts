@@ -1,6 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import { describe, expect, it } from '@jest/globals';
-import { Worker, type WorkerBehaviour } from '../src/index.js';
+import { z } from 'zod';
+import { defineJobs, Worker, type WorkerBehaviour } from '../src/index.js';
 import { MemorySpool } from '../src/testing/memory-spool.js';
 
 /** Starts a task whose handler loses its lease after its signal has fired, and then returns a result. */
@@ -48,33 +49,69 @@ describe('A lease that is lost after the signal of its handler has fired', () =>
 describe('A handler that returns after its signal has fired', () => {
   const untilAborted = ({ signal }) =>
     new Promise((resolve) => signal.addEventListener('abort', () => resolve()));
-  const warning = [expect.stringContaining('although its handler was told to stop')];
+  const partial = (task) => untilAborted(task).then(() => ({ sent: 12 }));
+  const blind = (_, stopped) => stopped.then(() => ({ sent: 100 }));
+  let passed: AbortSignal;
+  const passing = (change) => ({
+    middleware: [
+      (task, next) => {
+        passed = change({ ...task }.signal);
+        return next();
+      },
+    ],
+  });
+  const asItIs = passing((signal) => signal);
+  const looksAtPassed = (_, stopped) => stopped.then(() => ({ sent: passed.aborted ? 12 : 100 }));
+  const jobs = defineJobs({ job: { payload: z.null(), result: z.string() } });
+  const [released, completed] = ['ENQUEUED 0', 'COMPLETED 1'];
 
   it.each([
-    ['gives its task back at a stop, if it returns nothing', untilAborted, {}, ['ENQUEUED 0', []]],
-    ['completes with a result', (task) => untilAborted(task).then(() => false), {}, ['COMPLETED 1', warning]],
-    ['completes if it never read the signal', (_, stopped) => stopped, {}, ['COMPLETED 1', []]],
-    ['completes after a timeout', untilAborted, { timeoutMs: 1 }, ['COMPLETED 1', warning]],
-  ])('%s', async (_, handle, limits, [end, lines]) => {
-    const memory = new MemorySpool({ queues: { orders: {} } });
+    ['gives its task back at a stop, if it returns nothing', untilAborted, {}, released],
+    ['gives its task back at a stop, if it returns a result', partial, {}, released],
+    [
+      'gives its task back, although its result is invalid',
+      jobs.handlers({ job: partial }).job.handle,
+      {},
+      released,
+    ],
+    ['fails after a timeout', partial, { timeoutMs: 1 }, 'DEAD 1'],
+    ['completes if it never read the signal', blind, {}, completed],
+    ['completes if middleware has only passed the signal on', blind, asItIs, completed],
+    ['gives its task back if it has read the signal of middleware', looksAtPassed, asItIs, released],
+    [
+      'gives its task back if middleware has derived a signal',
+      looksAtPassed,
+      passing((signal) => AbortSignal.any([signal])),
+      released,
+    ],
+    [
+      'gives its task back if middleware swallows the reason',
+      partial,
+      { middleware: [(_, next) => next().catch(() => null)] },
+      released,
+    ],
+    [
+      'completes if only its middleware was still running',
+      (task) => task.signal.aborted,
+      { middleware: [(task, next) => next().then(() => untilAborted(task))] },
+      completed,
+    ],
+  ])('%s', async (_, handle, options, end) => {
+    const memory = new MemorySpool({ queues: { orders: { maxAttempts: 1 } } });
     const { client } = memory;
-    const { id } = await client.tasks.enqueue('orders', { payload: null });
+    await client.tasks.enqueue('orders', { type: 'job', payload: null });
     const events = new EventEmitter();
     const [started, stopped] = [once(events, 'started'), once(events, 'stopped').then(() => undefined)];
     const handlers = (task) => {
       events.emit('started');
       return handle(task, stopped);
     };
-    const warnings: string[] = [];
-    const logger = { debug() {}, info() {}, error() {}, warn: (_fields, message) => warnings.push(message) };
-    const worker = new Worker({ client, queue: 'orders', handlers, logger, ...limits });
+    const worker = new Worker({ client, queue: 'orders', handlers, ...options });
     await Promise.all([worker.start(), started]);
-    const stop = worker.stop({ graceMs: 'timeoutMs' in limits ? 20_000 : 0 });
+    const stop = worker.stop({ graceMs: 'timeoutMs' in options ? 20_000 : 10 });
     // Timers fire in order, so this one follows the end of the grace period.
-    setTimeout(() => events.emit('stopped'), 20);
+    setTimeout(() => events.emit('stopped'), 30);
     await stop;
     expect(memory.tasks().map(({ state, attempt }) => `${state} ${attempt}`)).toEqual([end]);
-    expect((await client.tasks.logs(id)).lines.map(({ message }) => message)).toEqual(lines);
-    expect(warnings.some((text) => text.includes('the task will run again'))).toBe(end === 'ENQUEUED 0');
   });
 });

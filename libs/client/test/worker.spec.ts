@@ -281,6 +281,7 @@ describe('A handler that ignores its signal', () => {
       handlers: { quick: () => undefined, '*': { handle, timeoutMs: 20 } },
       concurrency,
       prefetch: concurrency,
+      keepaliveTimeoutMs: 1_000,
     });
     void worker.start();
     return worker;
@@ -290,6 +291,9 @@ describe('A handler that ignores its signal', () => {
     const settled = (items: readonly Item[]) => items.map(({ id }) => ({ id, status: 'ok' }));
     return json(200, { complete: settled(complete), fail: settled(fail), tasks: [] });
   };
+
+  const extendAll = ({ items }: { items: Item[] }) =>
+    json(200, { results: items.map(({ id }) => ({ id, status: 'ok' })) });
 
   const untilStarted = (id: string): Promise<void> =>
     new Promise((resolve) => {
@@ -303,6 +307,7 @@ describe('A handler that ignores its signal', () => {
     server.respondWith((response, request) => {
       const { method, url, body } = request;
       if (method === 'GET') return accept({ keepaliveTimeoutMs: 60_000 })(response, request);
+      if (url.endsWith('/keepalive')) return extendAll(body as { items: Item[] })(response, request);
       if (url.endsWith('/exchange')) {
         exchanges.push(body);
         return settleAll(body as ExchangeBody)(response, request);
@@ -336,6 +341,7 @@ describe('A handler that ignores its signal', () => {
     server.respondWith((response, request) => {
       const { method, url, body } = request;
       if (method === 'GET') return accept({ keepaliveTimeoutMs: 60_000 })(response, request);
+      if (url.endsWith('/keepalive')) return extendAll(body as { items: Item[] })(response, request);
       if (url.endsWith('/exchange')) {
         settleAll(body as ExchangeBody)(response, request);
         const answer = answerPoll;

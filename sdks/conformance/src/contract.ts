@@ -15,6 +15,7 @@ export interface Order {
   readonly retryable?: boolean;
   readonly retryAfterMs?: number;
   readonly returnFunction?: boolean;
+  readonly returnError?: boolean;
   readonly text?: string;
   readonly serial?: unknown;
   readonly amount?: unknown;

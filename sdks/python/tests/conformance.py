@@ -52,6 +52,7 @@ class Order(Receipt):
     retryable: bool | None = None
     retryAfterMs: int | None = None
     returnFunction: bool | None = None
+    returnError: bool | None = None
 
 
 def say(line: str) -> None:
@@ -77,7 +78,7 @@ def begin(task: Task[Order]) -> Iterator[Order]:
         say(f"end {lease}")
 
 
-def finish(task: Task[Order]) -> Receipt | Callable[[], None]:
+def finish(task: Task[Order]) -> Receipt | Callable[[], None] | Exception:
     order = task.payload
     while is_missing(order.blockUntil):
         time.sleep(0.02)
@@ -85,6 +86,8 @@ def finish(task: Task[Order]) -> Receipt | Callable[[], None]:
         os._exit(1)
     if order.followUpQueue is not None:
         task.follow_up(NewTask(order, type="next"), queue=order.followUpQueue)
+    if order.returnError:
+        return RuntimeError("Returned.")
     fails = order.fail is not None and (order.failUntil is None or is_missing(order.failUntil))
     if not fails and order.returnFunction:
         return lambda: say(f"called {task.id} {task.lease_token}")

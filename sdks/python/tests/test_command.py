@@ -121,6 +121,24 @@ def test_the_children_finish_their_tasks_and_end(
     assert [client.get_task(task).state for task in running] == ["COMPLETED"] * 2
 
 
+def test_raises_the_log_level_only_of_spool_and_the_application(start, client, queue):
+    code = """
+import logging
+
+@worker.handler("log")
+def log(task):
+    logging.getLogger("httpx").info("GET /?token=secret")
+    logging.getLogger("httpx").warning("A warning of a library.")
+    logging.getLogger("shop.orders").info("A line of the shop.")
+"""
+    process = start(1, code)
+    client.wait_for(client.enqueue(queue, NewTask(0, type="log")).id, timeout=60)
+    process.terminate()
+    output = end_of(process)[1]
+    assert "secret" not in output
+    assert all(text in output for text in ("of a library", "of the shop", "is stopping"))
+
+
 def test_a_child_that_has_only_just_started_gets_no_real_signal(monkeypatch):
     code = """
 import os, time

@@ -8,6 +8,7 @@ from contextlib import ContextDecorator, asynccontextmanager, closing, contextma
 from dataclasses import dataclass
 from functools import partial, wraps
 
+import httpx
 import pytest
 
 from spool import NewTask, Worker
@@ -61,7 +62,7 @@ forms = pytest.mark.parametrize("form", [plain, asynchronous, decorated])
         lambda: itertools.starmap(pow, [(1, 2)]),
         lambda: partial(print),
         lambda: steps,
-        lambda: [Future()],
+        lambda: {"sent": True, "audit": Future()},
         lambda: {"sent": [steps()]},
         lambda: {"sent": True, "audit": failed_future()},
         lambda: (line for line in ["sent"]),
@@ -191,9 +192,47 @@ def test_fails_an_attempt_whose_pool_has_failed(form):
         with ThreadPoolExecutor() as pool:
             return [pool.submit(divmod, 1, divisor) for divisor in divisors]
 
-    assert run(form(lambda: divide(1, 2))) is None
+    assert run(form(lambda: divide(1, 2))) == [(1, 0), (0, 1)]
     with pytest.raises(ZeroDivisionError):
         run(form(lambda: divide(1, 0)))
+
+
+def test_fails_only_when_all_futures_of_a_list_have_ended():
+    ended = []
+
+    async def send(seconds):
+        await asyncio.sleep(seconds)
+        ended.append(1 / seconds)
+
+    async def handler(task):
+        return [asyncio.create_task(send(0)), "skipped", asyncio.create_task(send(0.05))]
+
+    with pytest.raises(ZeroDivisionError):
+        run(handler)
+    assert ended == [20]
+
+
+@forms
+def test_fails_a_returned_response_without_its_secrets(form):
+    request = httpx.Request("GET", "https://partner.example/?key=hunter2")
+    with pytest.raises(Exception, match=r"status 503\.$") as caught:
+        run(form(lambda: httpx.Response(503, request=request, text="hunter2")))
+    assert "hunter2" not in str(caught.value)
+
+
+def test_a_look_of_middleware_at_the_cancellation_is_not_the_handlers():
+    worker = Worker("q")
+    seen = []
+
+    @worker.middleware
+    def look(task):
+        yield
+        seen.append(task.cancelled)
+
+    worker.default_handler(lambda task: task.cancelled if task.payload == "looks" else "sent")
+    assert FakeClient().run(worker, NewTask("blind"), cancel_after=0).result == "sent"
+    assert FakeClient().run(worker, NewTask("looks"), cancel_after=0).cancelled
+    assert seen == [True]
 
 
 def test_completes_a_task_that_returns_a_cursor():

@@ -186,6 +186,7 @@ def test_a_cancelled_handler_lasts_as_long_as_its_threads(client, queue, rest, c
 
 def test_a_stop_completes_only_what_is_finished(client, queue, worker, rest):
     started, cancelled = threading.Semaphore(0), threading.Event()
+    pool = ThreadPoolExecutor()
 
     @worker.handler("polls")
     def polls(task):
@@ -212,11 +213,17 @@ def test_a_stop_completes_only_what_is_finished(client, queue, worker, rest):
         started.release()
         cancelled.wait(30)
 
+    @worker.handler("returns a future")
+    async def returns_a_future(task):
+        started.release()
+        return pool.submit(cancelled.wait, 30)
+
     ends = {
+        ("returns a future", None): ("COMPLETED", 1),
         ("polls", None): ("ENQUEUED", 0),
-        ("polls", False): ("COMPLETED", 1),
+        ("polls", False): ("ENQUEUED", 0),
         ("swallows", None): ("ENQUEUED", 0),
-        ("swallows", "done"): ("COMPLETED", 1),
+        ("swallows", "12 of 100"): ("ENQUEUED", 0),
         ("calls back", None): ("ENQUEUED", 0),
         ("never looks", None): ("COMPLETED", 1),
     }

@@ -58,6 +58,8 @@ public class Values {
     row("data", task -> work(task, Map.of("id", 7, "tags", List.of("a"))));
     row("false", task -> work(task, false));
     row("set", task -> work(task, Set.of(7)));
+    row("error-as-value", task -> work(task, new IllegalArgumentException("Declined.")));
+    row("response-not-ok", task -> work(task, refusal()));
     row("thrown-error", Values::fail);
     row("non-retryable-error", task -> fail(task, new NonRetryableException("Declined.")));
     row("cycle", task -> work(task, cycle()));
@@ -124,6 +126,7 @@ public class Values {
     row("stream-in-future", task -> completedFuture(saving(task, Stream.of(1, 2))));
     row("futures-in-list", task -> List.of(started(task), started(task)));
     row("failed-future-in-list", task -> List.of(started(task), failed(task)));
+    row("failed-future-in-list-with-data", task -> List.of(7, failed(task)));
     row("failed-future-in-map", task -> Map.of("mail", failed(task)));
     row("failed-future-in-optional", task -> Optional.of(failed(task)));
     row("failed-future-in-stream", task -> Stream.of(task).map(Values::failed));
@@ -185,6 +188,12 @@ public class Values {
     var request = HttpRequest.newBuilder(URI.create(System.getenv("PARTNER_URL") + path)).build();
     var response = work(task, HTTP.send(request, BodyHandlers.ofLines()));
     return saving(task, response.body().map(Integer::valueOf));
+  }
+
+  /** Spool refuses a call without an API key. */
+  private static Object refusal() throws Exception {
+    var address = URI.create(System.getenv("SPOOL_URL") + "/v1/queues");
+    return HTTP.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString());
   }
 
   private static CompletableFuture<Integer> started(Task<?> task) {

@@ -11,6 +11,7 @@ interface Outcome {
   readonly state: 'COMPLETED' | 'DEAD';
   readonly attempts: number;
   readonly result?: unknown;
+  readonly hasResultError?: true;
   readonly errorType?: string;
   /** The steps of work in all attempts. Each call and each saved item is a step, also if it fails. */
   readonly work: number;
@@ -50,9 +51,13 @@ const inAll = (outcome: Outcome) => ({ node: outcome, java: outcome, python: out
 /** Jackson writes the getters of a lambda, a future or a publisher, and those are not Spool's to keep. */
 const anyResult = expect.anything();
 
-const notStarted = warns(null, { work: 0 });
+const missing = (steps: { work: number }): Outcome => ({ ...completes(null, steps), hasResultError: true });
+const suspect = (steps: { work: number }): Outcome => ({ ...missing(steps), warns: true });
+
+const notStarted = suspect({ work: 0 });
 const notStartedInJava = warns(anyResult, { work: 0 });
-const dropped = warns(null, { work: 1 });
+const dropped = missing({ work: 1 });
+const leftOver = suspect({ work: 1 });
 const seven = completes(7, { work: 1 });
 const bothItems = completes([1, 2], { work: 2 });
 const nodeFails = failsTwice('Error', { work: 2 });
@@ -75,14 +80,18 @@ export const table: Record<string, Partial<Record<Language, Outcome>>> = {
     ...inAll(diesAtOnce('NonRetryableError', { work: 1 })),
     java: diesAtOnce('dev.spool.client.NonRetryableException', { work: 1 }),
   },
+  'error-as-value': { node: nodeFails, java: javaFails, python: pythonFails },
+  'response-not-ok': inAll(failsTwice('RESPONSE_NOT_OK', { work: 2 })),
+  'response-ok': { node: dropped, python: dropped },
 
   // Results that cannot be stored. Only a typed job of Node can require its result.
   cycle: inAll(dropped),
   'too-large': inAll(dropped),
-  'error-as-value': { node: dropped, python: dropped },
+  'not-a-number': { node: dropped, python: dropped },
   'required-result': { node: completes('sent', { work: 1 }) },
   'required-result-of-publisher': { node: completes('7', { work: 1 }) },
-  'required-result-too-large': { node: diesAtOnce('UNUSABLE_RESULT', { work: 1 }) },
+  'required-result-too-large': { node: dropped },
+  'required-result-is-error': { node: nodeFails },
   'required-result-is-function': { node: diesAtOnce('UNUSABLE_RESULT', { work: 0 }) },
 
   // Functions.
@@ -93,11 +102,11 @@ export const table: Record<string, Partial<Record<Language, Outcome>>> = {
   'lazy-stream': { ...inAll(notStarted), java: bothItems },
   'primitive-stream': { java: bothItems },
   'failing-stream': { ...inAll(notStarted), java: javaFails },
-  iterator: { ...inAll(dropped), java: completes([1, 2], { work: 1 }) },
+  iterator: { node: dropped, python: leftOver, java: completes([1, 2], { work: 1 }) },
   'lazy-iterator': { java: bothItems },
   // Java's worker leaves an iterator of a named class to the codec, and Jackson reads it.
   'named-iterator': { ...inAll(notStarted), java: bothItems },
-  'failing-named-iterator': { java: warns(null, { work: 2 }) },
+  'failing-named-iterator': { java: missing({ work: 2 }) },
   generator: { node: notStarted, python: notStarted },
   'async-generator': { node: notStarted, python: notStarted },
   'generator-handler': generatorHandler,
@@ -106,12 +115,12 @@ export const table: Record<string, Partial<Record<Language, Outcome>>> = {
   // Sources that the handler itself has closed or consumed, which a retry would meet again.
   'closed-reader': { java: notStarted, python: notStarted },
   'closed-stream': { java: notStarted },
-  'consumed-stream': { java: warns(null, { work: 2 }) },
-  'closed-session': { java: warns(null, { work: 2 }) },
+  'consumed-stream': { java: suspect({ work: 2 }) },
+  'closed-session': { java: suspect({ work: 2 }) },
 
   // Sources that fail. A partner has ten rows, and cuts the first attempt's connection after five rows or before the first.
-  'stream-cut-half-way': { ...inAll(dropped), java: importsAtRetry({ work: 1 + 5 + 1 + 10 }) },
-  'stream-cut-at-start': { ...inAll(dropped), java: importsAtRetry({ work: 1 + 1 + 10 }) },
+  'stream-cut-half-way': { ...inAll(leftOver), java: importsAtRetry({ work: 1 + 5 + 1 + 10 }) },
+  'stream-cut-at-start': { ...inAll(leftOver), java: importsAtRetry({ work: 1 + 1 + 10 }) },
   'observable-cut-half-way': { node: importsAtRetry({ work: 1 + 5 + 1 + 10 }) },
   'stage-says-closed': { java: javaFails },
   'source-says-closed': { java: { ...javaFails, work: 4 } },
@@ -126,18 +135,23 @@ export const table: Record<string, Partial<Record<Language, Outcome>>> = {
   'failing-coroutine': { python: pythonFails },
   awaitable: { node: seven, python: seven },
 
-  // Futures in collections. Node's worker does not look at the outcomes of such promises.
+  // Futures in collections. Node's worker looks only into arrays.
   'awaitables-in-list': { node: notStarted, python: notStarted },
-  'futures-in-list': { ...inAll(warns(null, { work: 2 })), java: completes(anyResult, { work: 2 }) },
+  'futures-in-list': { ...inAll(completes([7, 7], { work: 2 })), java: completes(anyResult, { work: 2 }) },
   'failed-future-in-list': {
-    node: warns(null, { work: 2 }),
+    node: { ...nodeFails, work: 4 },
     java: { ...javaFutureFails, work: 4 },
     python: { ...pythonFails, work: 4 },
   },
+  'failed-future-in-list-with-data': { node: nodeFails, java: javaFutureFails, python: pythonFails },
   'failed-future-in-map': { node: dropped, java: javaFutureFails, python: pythonFails },
   'failed-future-in-optional': { java: javaFutureFails },
   'failed-future-in-stream': { java: javaFutureFails },
-  'failed-future-beside-data': { ...inAll(dropped), java: warns({ id: 7, mail: anyResult }, { work: 1 }) },
+  'failed-future-beside-data': {
+    node: dropped,
+    python: leftOver,
+    java: warns({ id: 7, mail: anyResult }, { work: 1 }),
+  },
 
   // Publishers: the Observable of RxJS, and Reactor's Mono and Flux.
   publisher: { node: seven, java: notStartedInJava },

@@ -84,6 +84,9 @@ const rows = {
   false: (task) => work(task, false),
   set: (task) => work(task, new Set([7])),
   'error-as-value': (task) => work(task, new Error('Declined.')),
+  'response-not-ok': (task) => work(task, new Response('Down.', { status: 503 })),
+  'response-ok': (task) => work(task, new Response('Sent.')),
+  'not-a-number': (task) => work(task, { rate: NaN }),
   'thrown-error': (task) => fail(task),
   'non-retryable-error': (task) => fail(task, new NonRetryableError('Declined.')),
   cycle: (task) => {
@@ -112,6 +115,7 @@ const rows = {
   'awaitables-in-list': (task) => [query(task)],
   'futures-in-list': (task) => [started(task), started(task)],
   'failed-future-in-list': (task) => [started(task), failed(task)],
+  'failed-future-in-list-with-data': (task) => [7, failed(task)],
   'failed-future-in-map': (task) => ({ mail: failed(task) }),
   'failed-future-beside-data': (task) => ({ id: 7, mail: failed(task) }),
   publisher: cold,
@@ -129,6 +133,7 @@ const rowsWithRequiredResult = {
   'required-result': (task) => work(task, 'sent'),
   'required-result-of-publisher': (task) => cold(task).pipe(map(String)),
   'required-result-too-large': (task) => work(task, tooLarge),
+  'required-result-is-error': (task) => work(task, new Error('Declined.')),
   'required-result-is-function': (task) => () => work(task),
 };
 

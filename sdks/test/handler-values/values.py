@@ -9,7 +9,7 @@ import logging
 import os
 from collections import Counter
 from collections.abc import AsyncIterator, Callable, Generator, Iterator
-from concurrent.futures import Future, ThreadPoolExecutor, wait
+from concurrent.futures import Future, ThreadPoolExecutor
 from typing import NoReturn, TypeVar
 
 import httpx
@@ -40,19 +40,12 @@ def fail(task: Task[object], kind: type[Exception] = ValueError) -> NoReturn:
     raise work(task, kind("Declined."))
 
 
-def ended(call: Callable[[], object]) -> Future[object]:
-    """The worker does not wait for the futures in a collection, so a pending one would race."""
-    future = pool.submit(call)
-    wait([future])
-    return future
-
-
-def done(task: Task[object]) -> Future[object]:
-    return ended(lambda: work(task, 7))
+def started(task: Task[object]) -> Future[object]:
+    return pool.submit(work, task, 7)
 
 
 def failed(task: Task[object]) -> Future[object]:
-    return ended(lambda: fail(task))
+    return pool.submit(fail, task)
 
 
 async def call(task: Task[object]) -> int:
@@ -123,6 +116,9 @@ rows: dict[str, Handler] = {
     "false": lambda task: work(task, False),
     "set": lambda task: work(task, {7}),
     "error-as-value": lambda task: work(task, ValueError("Declined.")),
+    "response-not-ok": lambda task: work(task, httpx.Response(503)),
+    "response-ok": lambda task: work(task, httpx.Response(200)),
+    "not-a-number": lambda task: work(task, {"rate": float("nan")}),
     "thrown-error": lambda task: fail(task),
     "non-retryable-error": lambda task: fail(task, NonRetryableError),
     "cycle": cycle,
@@ -142,14 +138,15 @@ rows: dict[str, Handler] = {
     "stream-cut-at-start": lambda task: download(task, 0),
     "future": lambda task: pool.submit(work, task, 7),
     "failed-future": lambda task: pool.submit(fail, task),
-    "nested-future": lambda task: pool.submit(done, task),
+    "nested-future": lambda task: pool.submit(started, task),
     "asyncio-task": asyncio_task,
     "coroutine": lambda task: call(task),
     "failing-coroutine": lambda task: failing_call(task),
     "awaitable": lambda task: Query(task),
     "awaitables-in-list": lambda task: [Query(task)],
-    "futures-in-list": lambda task: [done(task), done(task)],
-    "failed-future-in-list": lambda task: [done(task), failed(task)],
+    "futures-in-list": lambda task: [started(task), started(task)],
+    "failed-future-in-list": lambda task: [started(task), failed(task)],
+    "failed-future-in-list-with-data": lambda task: [7, failed(task)],
     "failed-future-in-map": lambda task: {"mail": failed(task)},
     "failed-future-beside-data": lambda task: {"id": 7, "mail": failed(task)},
 }

@@ -147,12 +147,13 @@ export const setUpWorkers = () => {
       );
       // A worker that stops has written its whole log.
       const lines = (await worker.end('SIGTERM')).split('\n');
-      const tasks = ended.map(({ id, type, payload, state, attempt, result, error }) => {
+      const tasks = ended.map(({ id, type, payload, state, attempt, result, resultError, error }) => {
         const naming = new RegExp(`^(WARNING|SEVERE) .*(${type}(?![\\w-])|[Tt]ask ${id}\\b)`);
         const outcome = {
           state,
           attempts: attempt,
           ...(state === 'DEAD' ? { errorType: error?.type } : { result: result ?? null }),
+          ...(resultError !== undefined && { hasResultError: true }),
           work: lines.filter((line) => line.startsWith(`WORK ${type} `)).length,
           warns: lines.some((line) => naming.test(line)),
         };

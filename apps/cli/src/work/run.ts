@@ -158,9 +158,6 @@ class WorkRun {
       return print(task.id, 'lost');
     });
     worker.on('failed', ({ task, error }) => output.problem(`Task ${task.id}: ${error.message}`));
-    worker.on('resultDropped', ({ task, error }) =>
-      output.problem(`Task ${task.id} completes without its result: ${error.message}`),
-    );
     worker.on('overdue', ({ task }) => output.problem(`The command of task ${task.id} has not stopped yet.`));
     worker.on('error', ({ error }) => {
       if (this.#isStarted || !isForeignAnswer(error)) return;

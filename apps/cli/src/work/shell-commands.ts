@@ -58,17 +58,22 @@ const valueOf = (text: string, keeps: KeepsNumber): unknown => {
   return 'value' in parsed && prepare(parsed.value).issue === null ? parsed.value : text.trimEnd();
 };
 
+/** A result that cannot be converted to JSON, so that the worker sends the reason as `resultError`. */
+const missingResult = (reason: string) => ({
+  toJSON: (): never => {
+    throw new Error(reason);
+  },
+});
+
 /** Reads the result from standard output. A command that succeeded does not fail for what it printed. */
-const readResult = async (stream: Readable, task: WorkerTask, keeps: KeepsNumber): Promise<unknown> => {
+const readResult = async (stream: Readable, keeps: KeepsNumber): Promise<unknown> => {
   let text = '';
   for await (const part of decode(stream)) if (text.length <= limits.resultBytes) text += part;
   if (text === '') return undefined;
   const value = valueOf(text, keeps);
   if (Math.max(text.length, Buffer.byteLength(jsonOf(value))) > limits.resultBytes)
-    task.log(`The output is not kept: a result has at most ${limits.resultBytes} bytes.`, 'warn');
-  else if (!text.isWellFormed()) task.log('The output is not kept: it is not UTF-8.', 'warn');
-  else return value;
-  return undefined;
+    return missingResult(`The output is too large: a result has at most ${limits.resultBytes} bytes.`);
+  return text.isWellFormed() ? value : missingResult('The output is not UTF-8.');
 };
 
 /** Sends SIGTERM, and SIGKILL to the processes that do not end by it. */
@@ -135,7 +140,7 @@ export class ShellCommands {
     child.stdin.on('error', () => undefined).end(`${gate.opener}${jsonOf(task.payload)}\n`);
     try {
       const ended = Promise.all([
-        readResult(child.stdout, task, keeps),
+        readResult(child.stdout, keeps),
         logLines(child.stderr, task),
         once(child, 'close'),
       ]);

@@ -30,7 +30,7 @@ type order struct {
 	Log, Progress, WaitFor, OnStop, IgnoreStopUntil, BlockUntil string
 	FollowUpQueue, Fail, FailUntil                              string
 	SleepMs, PauseMs, RetryAfterMs                              int
-	Crash, ReturnFunction                                       bool
+	Crash, ReturnFunction, ReturnError                          bool
 	Retryable                                                   *bool
 }
 
@@ -106,6 +106,9 @@ func handle(ctx context.Context, task *spool.Task, o order) (any, error) {
 	}
 	if o.FollowUpQueue != "" {
 		task.FollowUp(o.FollowUpQueue, spool.NewTask{Type: "next", Payload: task.Payload})
+	}
+	if o.ReturnError {
+		return errors.New("returned"), nil
 	}
 	if o.Fail != "" && !exists(o.FailUntil) {
 		return nil, o.failure()

@@ -87,8 +87,8 @@ export class HandlerTimeoutError extends Error {
 }
 
 /**
- * The reason of `task.signal` when the grace period of `worker.stop()` is over. If the handler then throws, the
- * worker releases the task without using up an attempt.
+ * The reason of `task.signal` when the grace period of `worker.stop()` is over. If the handler has read the
+ * signal or throws, the worker releases the task without using up an attempt.
  */
 export class WorkerStoppedError extends Error {
   static {
@@ -142,8 +142,8 @@ export class NoHandlerError extends Error {
 }
 
 /**
- * Fails a task whose schema requires a result, if that result cannot be stored. The task is not retried, because a
- * second run would repeat the work and fail in the same way.
+ * Fails a task whose schema requires a result, if the handler returns work that nothing runs, such as a function.
+ * The task is not retried, because a second run would fail in the same way.
  */
 export class UnusableResultError extends NonRetryableError {
   override readonly name: string = 'UNUSABLE_RESULT';

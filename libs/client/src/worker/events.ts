@@ -2,6 +2,7 @@ import type { LeasedTask, SettledOutcome } from '@spool/contracts';
 import type { InContext } from '../async-context.js';
 import type { Logger } from '../logger.js';
 import { errorOf, failureOf, type LeaseLoss } from './errors.js';
+import { LazyResultError } from './lazy-results.js';
 import { WorkerLog } from './logging.js';
 
 /** The activity of a worker during which an error happened. */
@@ -19,10 +20,7 @@ export interface WorkerEvents {
   readonly taken: { readonly tasks: readonly LeasedTask[] };
   /** A handler returned; its result is sent next. */
   readonly completed: { readonly task: LeasedTask; readonly result: unknown; readonly durationMs: number };
-  /**
-   * A result cannot be stored, so its task completes without it. Without a listener, the event becomes a process
-   * warning.
-   */
+  /** A result cannot be stored, so its task completes with the reason as its `resultError`. */
   readonly resultDropped: { readonly task: LeasedTask; readonly error: Error };
   /** A handler threw, timed out or did not exist, or its follow-ups were refused; the failure is sent next. */
   readonly failed: { readonly task: LeasedTask; readonly error: Error; readonly durationMs: number };
@@ -148,20 +146,16 @@ export class WorkerEmitter {
     process.emitWarning(message, { type: 'SpoolWorker' });
   }
 
-  /** Emits a `resultDropped` event, and notes it in the log. */
+  /** Emits a `resultDropped` event. Warns only if the result may be unstarted work. */
   reportDroppedResult(task: LeasedTask, error: Error): void {
     const isHeard = this.emit('resultDropped', { task, error });
-    this.#logUnlessHeard(isHeard, () => this.#log.noteDroppedResult(task, error));
+    if (error instanceof LazyResultError)
+      this.#logUnlessHeard(isHeard, () => this.#log.noteLazyResult(task, error));
   }
 
   /** Warns that a handler returned an Observable, but its middleware returned nothing, so the work may not have run. */
   reportIgnoredObservable(task: LeasedTask): void {
     this.#guarded(() => this.#log.noteIgnoredObservable(task));
-  }
-
-  /** Warns that a task goes back to its queue although its handler threw nothing, and so may have done its work. */
-  reportReturnAfterGrace(task: LeasedTask): void {
-    this.#guarded(() => this.#log.noteReturnAfterGrace(task));
   }
 
   reportPause(task: LeasedTask, forMs: number, reason: string): void {

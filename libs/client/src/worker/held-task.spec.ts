@@ -17,20 +17,20 @@ describe('A held task', () => {
     held.cancel(new Error('Second.'));
   };
 
-  it('is cancelled once, with the first reason', () => {
+  it('keeps the first reason, and tells its listener of each cancellation', () => {
     const held = heldTask();
     let calls = 0;
     held.onCancel(() => (calls += 1));
     cancelTwice(held);
-    expect([calls, held.cancelReason]).toEqual([1, new Error('First.')]);
+    expect([calls, held.cancelReason]).toEqual([2, new Error('First.')]);
   });
 
   it('fires its signal, whether that was read before or after the cancellation', () => {
     const [before, after] = [heldTask(), heldTask()];
-    const { signal } = before;
+    const signal = before.signal.take();
     cancelTwice(before);
     cancelTwice(after);
-    expect([signal.reason, after.signal.reason]).toEqual([new Error('First.'), new Error('First.')]);
+    expect([signal.reason, after.signal.take().reason]).toEqual([new Error('First.'), new Error('First.')]);
   });
 });
 

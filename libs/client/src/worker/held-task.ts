@@ -3,6 +3,7 @@ import type { InContext } from '../async-context.js';
 import type { LeaseLostError } from './errors.js';
 import type { FailedSendings } from './failed-sendings.js';
 import type { RunLimit } from './run-limit.js';
+import { RunSignal } from './run-signal.js';
 import { release, type Settlement } from './settlement.js';
 
 /** How far the worker has got with a task. {@link HeldTask} explains the stages. */
@@ -94,10 +95,9 @@ export class HeldTask {
   runMs = 0;
   /** Null until a request with this task's settlement has failed. */
   failedSendings: FailedSendings | null = null;
-  /** Tells whether the task needs its result in order to complete. Set by a typed job, whose schema may require one. */
-  needsResult: (() => Promise<boolean>) | null = null;
+  /** Fires on {@link cancel}, with the reason. */
+  readonly signal = new RunSignal();
   readonly #byStage: TasksByStage;
-  readonly #controller = new AbortController();
   #stage: Stage = 'waiting';
   #settlement: Settlement | null = null;
   #isSentAlone = false;
@@ -106,8 +106,7 @@ export class HeldTask {
   #reservation: SharedLease | null = null;
   #progress: { readonly value: unknown } | null = null;
   #cancelReason: Error | null = null;
-  #onCancel: (() => void) | null = null;
-  #isSignalUsed = false;
+  #onCancel: ((reason: Error) => void) | null = null;
 
   constructor(
     readonly task: LeasedTask,
@@ -275,36 +274,21 @@ export class HeldTask {
     if (this.#progress === sent) this.#progress = null;
   }
 
-  /**
-   * Fires on {@link cancel}, with the reason. The AbortController creates its signal on first access, which saves work
-   * because most handlers never read it.
-   */
-  get signal(): AbortSignal {
-    this.#isSignalUsed = true;
-    return this.#controller.signal;
-  }
-
-  /** Whether the handler has read the signal, and so can react to a lost lease. */
-  get isSignalUsed(): boolean {
-    return this.#isSignalUsed;
-  }
-
   /** Why the run was cancelled, or null. The first reason is kept, except that a lost lease replaces it. */
   get cancelReason(): Error | null {
     return this.#cancelReason;
   }
 
-  /** Sets the listener for {@link cancel}, in place of any earlier listener. */
-  onCancel(listener: () => void): void {
+  /** Sets the listener for each {@link cancel}, in place of any earlier listener. */
+  onCancel(listener: ((reason: Error) => void) | null): void {
     this.#onCancel = listener;
   }
 
-  /** Cancels the run, unless it is cancelled already. */
+  /** Cancels the run. The signal fires only the first time. */
   cancel(reason: Error): void {
-    if (this.#cancelReason !== null) return;
-    this.#cancelReason = reason;
-    this.#controller.abort(reason);
-    this.#onCancel?.();
+    this.#cancelReason ??= reason;
+    this.signal.abort(reason);
+    this.#onCancel?.(reason);
   }
 }
 

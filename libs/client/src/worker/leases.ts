@@ -53,8 +53,8 @@ export class Leases {
   #checkTimer: ReturnType<typeof setTimeout> | undefined;
   #expiryTimer: ReturnType<typeof setTimeout> | undefined;
   #expiryAtMs = Number.POSITIVE_INFINITY;
-  /** Tasks that the worker has given up, but whose handlers still run. They get keepalives until Spool refuses one. */
-  readonly #overdue = new Set<HeldTask>();
+  /** Tasks that the worker has given up, but whose handlers still run. Each gets keepalives until its time. */
+  readonly #overdue = new Map<HeldTask, number>();
   readonly progress: ProgressSender;
   readonly #ending = new AbortController();
 
@@ -117,13 +117,13 @@ export class Leases {
     this.onLost();
   }
 
-  /** Keeps sending keepalives for an abandoned task, until its handler returns or Spool refuses a keepalive. */
-  keepDuring(held: HeldTask, running: Promise<unknown>): void {
+  /** Keeps sending keepalives for an abandoned task, until its handler returns, Spool refuses one, or `untilMs`. */
+  keepDuring(held: HeldTask, running: Promise<unknown>, untilMs: number): void {
     const { cancelReason, reservation } = held;
     if (reservation !== null || (cancelReason instanceof LeaseLostError && cancelReason.loss === 'refused'))
       return;
     const end = () => this.#overdue.delete(held);
-    this.#overdue.add(held);
+    this.#overdue.set(held, untilMs);
     running.then(end, end);
     this.#scheduleKeepalive(true);
   }
@@ -160,7 +160,7 @@ export class Leases {
 
   async #checkAll(): Promise<void> {
     const watched = [...this.held.in('running')].filter(
-      (held) => held.isSignalUsed && held.cancelReason === null && held.reservation === null,
+      (held) => held.signal.isUsed && held.cancelReason === null && held.reservation === null,
     );
     // Failed checks are ignored. The keepalives report an outage, and find every loss that a check misses.
     await Promise.allSettled(inBatches(watched).map((batch) => this.#check(batch)));
@@ -193,7 +193,8 @@ export class Leases {
   }
 
   #kept(): HeldTask[] {
-    return [...this.held.leased(), ...this.#overdue];
+    for (const [held, untilMs] of this.#overdue) if (untilMs <= performance.now()) this.#overdue.delete(held);
+    return [...this.held.leased(), ...this.#overdue.keys()];
   }
 
   #shortestTimeoutMs(tasks: readonly HeldTask[]): number {

@@ -3,7 +3,6 @@ import { guardedLogger } from '../logged-errors.js';
 import { childLogger, type LogFields, type Logger } from '../logger.js';
 import { ProblemLog } from '../problem-log.js';
 import { isError, stackOf } from './error-text.js';
-import { LazyResultError } from './lazy-results.js';
 
 /**
  * Returns a child logger that adds the task's details to each line. A logger's own child stays unguarded, because
@@ -21,7 +20,7 @@ const warnProcess = ({ err }: LogFields, message: string): void =>
  */
 const maxWarnedTypes = 1_000;
 
-/** Logs a worker's failed requests and dropped results, without flooding the log. Without a logger, it emits process warnings. */
+/** Logs a worker's failed requests and lazy results, without flooding the log. Without a logger, it emits process warnings. */
 export class WorkerLog {
   readonly #logger: Logger | null;
   readonly #problems: ProblemLog;
@@ -54,26 +53,14 @@ export class WorkerLog {
     this.#problems.noteSuccess();
   }
 
-  noteDroppedResult(task: LeasedTask, error: Error): void {
-    if (error instanceof LazyResultError)
-      this.#warnOnce(task, `completes without its result: ${error.message}`);
-    else if (this.#logger === null)
-      warnProcess({}, `Task ${task.id} completes without its result: ${error.message}`);
-    else taskLogger(this.#logger, task).warn({ err: error }, 'The task completes without its result.');
+  noteLazyResult(task: LeasedTask, error: Error): void {
+    this.#warnOnce(task, `completes without its result: ${error.message}`);
   }
 
   noteIgnoredObservable(task: LeasedTask): void {
     this.#warnOnce(
       task,
       'has a handler that returns an Observable, but its middleware returns nothing. Unless the middleware subscribes, the work does not run.',
-    );
-  }
-
-  noteReturnAfterGrace(task: LeasedTask): void {
-    if (this.#logger === null) return;
-    taskLogger(this.#logger, task).warn(
-      {},
-      'The handler returned after the grace period, so the task will run again.',
     );
   }
 

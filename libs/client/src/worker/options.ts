@@ -20,9 +20,9 @@ export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reserva
    * - `HandlerTimeoutError`: the handler has exceeded its `timeoutMs`.
    * - `WorkerStoppedError`: the grace period of `worker.stop()` has ended.
    *
-   * The handler then has half a second to end. If its work is unfinished, it must throw, because a handler that
-   * returns can complete its task. A handler that keeps running still counts towards `concurrency`, and this process
-   * starts no other task of its thread until it returns.
+   * If a handler has read the signal and returns after it fired, its work counts as unfinished, whatever it returns. A
+   * stop then releases the task, and a timeout fails the attempt. A handler that keeps running still counts towards
+   * `concurrency`, and this process starts no other task of its thread until it returns.
    */
   readonly signal: AbortSignal;
   /**
@@ -53,8 +53,9 @@ export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reserva
 }
 
 /**
- * Processes a task. Its return value is the task's result, and an exception fails the attempt. If it returns an
- * Observable, the worker subscribes once, and the last value is the result.
+ * Processes a task. Its return value is the task's result, and an exception fails the attempt. So does a
+ * returned `Error`, a `Response` that is not ok, or an array with a promise that rejects. If it returns an Observable,
+ * the worker subscribes once, and the last value is the result.
  *
  * A task runs at least once. Send other systems an id from your payload, or else `idempotencyKeyOf(task)`, so that
  * they can recognise a repeated request. Do not send `task.id`, because a restart changes it. Also send

@@ -52,7 +52,7 @@ const pauseKey = async (
   } catch (error) {
     if (!(error instanceof SpoolProblem) || !isRefusal(error)) {
       const sent = all.map(({ held }) => held);
-      await resend(sent, { error, isForBody: false }, parts);
+      resend(sent, { error, isForBody: false }, parts);
     } else if (leaseCodes.has(error.code)) {
       // A lease that has expired in an outage cannot pause a key, but Spool may still accept its release (R7).
       releaseNext(first.held, parts);

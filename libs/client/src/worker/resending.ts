@@ -64,12 +64,8 @@ export const failedForBody = async (
   }
 };
 
-const substituteFor = async (held: HeldTask, failed: FailedSendings, error: unknown) => {
-  // Within a reservation, only the last task that ran may have its completion replaced by a failure. Failing an earlier
-  // task would undo the tasks that ran after it (A3).
-  const mayFail = (held.reservation?.members.at(-1) ?? held) === held;
-  const needsResult = mayFail && (await held.needsResult?.()) === true;
-  const substitute = substitutesOf(failed.original, error, needsResult)[failed.substituteIndex];
+const substituteFor = (failed: FailedSendings, error: unknown) => {
+  const substitute = substitutesOf(failed.original, error)[failed.substituteIndex];
   if (substitute === undefined) failed.returnToOriginal();
   return substitute;
 };
@@ -104,11 +100,11 @@ export const failInstead = (held: HeldTask, failure: Settlement, parts: BatchPar
 };
 
 /** Queues settlements again after a failed request, whose effect is unknown. */
-export const resend = async (
+export const resend = (
   sent: readonly HeldTask[],
   { error, isForBody }: { readonly error: unknown; readonly isForBody: boolean },
   parts: BatchParts,
-): Promise<void> => {
+): void => {
   if (parts.ended.aborted) return;
   const isAlone = sent.length === 1;
   const isBlamed = isForBody && isAlone;
@@ -118,7 +114,7 @@ export const resend = async (
     if (held.settlement === null) continue;
     const failed = (held.failedSendings ??= new FailedSendings(held.settlement, held.leaseEndsAtMs));
     failed.add(error, isBlamed, held.leaseEndsAtMs);
-    const substitute = failed.substituteIndex < 0 ? undefined : await substituteFor(held, failed, error);
+    const substitute = failed.substituteIndex < 0 ? undefined : substituteFor(failed, error);
     // Replace a completion with a failure permanently only if the request was refused. Any other error may be an outage
     // that affects only writes, so the completion could still succeed.
     if (isRefusal(error) && substitute?.kind === 'fail' && failed.original.kind === 'complete')

@@ -11,37 +11,43 @@ import type { HeldTask, HeldTasks, SharedLease } from './held-task.js';
 import type { KeyPauses } from './key-pauses.js';
 import type { Leases } from './leases.js';
 import type { Reservations } from './lookahead/reservations.js';
+import { lazyResultErrorOf } from './lazy-results.js';
 import { isObservable, lastValueOf } from './observables.js';
 import type { WorkerSettings } from './options.js';
+import { resultOf } from './returned-values.js';
 import { RunLog } from './run-log.js';
 import { settlementOf, type RunEnding } from './settlement.js';
-import { workerTaskOf } from './worker-task.js';
+import { finishedResultOf, workerTaskOf } from './worker-task.js';
 
-/** How long a handler may take to return after its signal fired, before the worker abandons it. */
+/** How long a handler may take to return after its signal fired, before it is overdue. */
 export const abortGraceMs = 500;
 
-/** Waits until a handler ends. After a cancellation, it waits for at most `abortGraceMs`. Never rejects. */
+/**
+ * Waits until a handler ends, and never rejects. After a timeout, the lease still keeps the thread from other workers,
+ * so the wait lasts as long as the lease of a crashed worker would. After another cancellation, it lasts `abortGraceMs`.
+ */
 const endingOf = (
   running: Promise<unknown>,
   held: HeldTask,
   timeoutMs: number | undefined,
+  onOverdue: () => void,
 ): Promise<RunEnding> =>
   new Promise((resolve) => {
-    let grace: ReturnType<typeof setTimeout> | undefined;
-    const cancelTimeout =
-      timeoutMs === undefined
-        ? undefined
-        : startTimer(timeoutMs, () => held.cancel(new HandlerTimeoutError(timeoutMs)));
+    const timers: (() => void)[] = [];
     const end = (ending: RunEnding): void => {
-      cancelTimeout?.();
-      clearTimeout(grace);
+      held.onCancel(null);
+      for (const clear of timers) clear();
       resolve(ending);
     };
-    held.onCancel(() => {
-      grace = setTimeout(() => end({ kind: 'abandoned' }), abortGraceMs);
+    if (timeoutMs !== undefined)
+      timers.push(startTimer(timeoutMs, () => held.cancel(new HandlerTimeoutError(timeoutMs))));
+    held.onCancel((reason) => {
+      const waitMs = reason instanceof HandlerTimeoutError ? held.timeoutMs : abortGraceMs;
+      if (reason === held.cancelReason) timers.push(startTimer(abortGraceMs, onOverdue));
+      timers.push(startTimer(waitMs, () => end({ kind: 'abandoned', reason })));
     });
     running.then(
-      (value) => end({ kind: 'returned', value, isSignalUsed: held.isSignalUsed }),
+      (value) => end({ kind: 'returned', value }),
       (thrown: unknown) => end({ kind: 'threw', thrown }),
     );
   });
@@ -82,21 +88,28 @@ export class Runs {
     return this.#averageMs;
   }
 
-  /** The number of abandoned runs: handlers that are still running, although they were told to stop. */
+  /** The number of abandoned runs: handlers that are still running, although the worker has stopped waiting. */
   get overdue(): number {
-    return this.#overdue.size;
+    return this.#overdue.size === 0 ? 0 : this.#abandoned().length;
   }
 
   overdueOf(type: string): number {
-    return [...this.#overdue].filter(({ task }) => task.type === type).length;
+    return this.#abandoned().filter(({ task }) => task.type === type).length;
   }
 
-  /** An error while abandoned runs fill all slots of the worker, or all slots of a task type. Otherwise null. */
+  #abandoned(): HeldTask[] {
+    return [...this.#overdue].filter(({ stage }) => stage !== 'running');
+  }
+
+  /** An error while overdue runs fill all slots of the worker, or all slots of a task type. Otherwise null. */
   get problem(): Error | null {
     const { queue, concurrency, concurrencyByType } = this.parts.settings;
-    const full = [...concurrencyByType].find(([type, slots]) => this.overdueOf(type) >= slots);
-    if (this.overdue < concurrency && full === undefined) return null;
-    const which = this.overdue < concurrency ? ` for the type ${full?.[0]}` : '';
+    const types = [...this.#overdue].map(({ task }) => task.type);
+    const full = [...concurrencyByType].find(
+      ([type, slots]) => types.filter((own) => own === type).length >= slots,
+    );
+    if (types.length < concurrency && full === undefined) return null;
+    const which = types.length < concurrency ? ` for the type ${full?.[0]}` : '';
     return new Error(
       `All handlers of queue ${queue}${which} ignore their signals, so the worker cannot start a task. Restart the process.`,
     );
@@ -164,8 +177,6 @@ export class Runs {
     const ending = await this.#handle(held, log);
     // Read the cancel reason before the log is sent, so that stopping the worker meanwhile does not change the outcome.
     const { cancelReason } = held;
-    if (cancelReason !== null && held.isSignalUsed && settlementOf(ending, cancelReason)?.kind === 'complete')
-      log.add(`The task completes, although its handler was told to stop: ${cancelReason.message}`, 'warn');
     const lastLines = log.close();
     if (lastLines !== null) await lastLines;
     const durationMs = performance.now() - startedAtMs;
@@ -185,38 +196,46 @@ export class Runs {
     if (handler === null) return { kind: 'threw', thrown: new NoHandlerError(held.task.type) };
     const followUps = new FollowUps(held.task.id);
     const task = workerTaskOf(held, onProgress, settings.logger, { log, followUps });
-    let openHandlers = 0;
+    const { signal } = held;
+    let hasFinished = false;
     let returned: unknown;
     const handle = async () => {
       const { count } = followUps;
-      openHandlers += 1;
+      signal.openHandlers += 1;
       try {
-        return (returned = await handler.handle(task));
+        returned = await finishedResultOf(task, handler.handle(task));
+        hasFinished = true;
+        return returned;
       } catch (error) {
         held.inFailureContext = captureContext();
         // Drops this call's follow-ups, because middleware may catch the exception and complete the task.
         followUps.truncate(count);
         throw error;
       } finally {
-        openHandlers -= 1;
+        signal.openHandlers -= 1;
       }
     };
+    // Middleware can catch the reason of the signal, return before the handler, or run a generator that it returns.
+    const mayBeUnfinished = () =>
+      !hasFinished || (signal.isUsed && lazyResultErrorOf(returned, true) !== null);
     const run = async () => {
-      const result = await settings.onRun(task, handle);
+      const result = await resultOf(await settings.onRun(task, handle));
       assertHandlerStarted(task);
+      if (held.cancelReason !== null && mayBeUnfinished()) throw held.cancelReason;
       if (result === undefined && isObservable(returned)) events.reportIgnoredObservable(held.task);
-      return isObservable(result) ? await lastValueOf(result, held.signal) : result;
+      return isObservable(result) ? resultOf(await lastValueOf(result, signal.take())) : result;
     };
+    const lastWaitAtMs = performance.now() + (handler.timeoutMs ?? Infinity) + held.timeoutMs;
     const leave = this.parts.exclusion.enter(held);
     const running = inContext(run);
     if (handler.concurrency !== undefined) this.#countRun(task, running);
-    const ending = await endingOf(running, held, handler.timeoutMs);
+    const ending = await endingOf(running, held, handler.timeoutMs, () =>
+      this.#keepSlot(held, running, leave),
+    );
     const added = followUps.close();
-    const areIncomplete = openHandlers > 0;
-    if (ending.kind === 'abandoned') {
-      this.#keepSlot(held, running, leave);
-      this.#keepLease(held, running, handler.timeoutMs);
-    } else leave();
+    const areIncomplete = signal.openHandlers > 0;
+    if (ending.kind === 'abandoned') this.#keepLease(held, running, ending.reason, lastWaitAtMs);
+    else leave();
     if (ending.kind !== 'returned' || added.length === 0) return ending;
     if (!areIncomplete) return { ...ending, followUps: added };
     const thrown = new Error('Middleware returned before the handler, whose follow-ups may be incomplete.');
@@ -237,8 +256,9 @@ export class Runs {
     running.then(end, end);
   }
 
-  /** Keeps an abandoned run's slot occupied, and its thread blocked in this process, until the handler returns. */
+  /** Keeps an overdue run's slot occupied, and its thread blocked in this process, until the handler returns. */
   #keepSlot(held: HeldTask, running: Promise<unknown>, leave: () => void): void {
+    if (this.#overdue.has(held)) return;
     const { task } = held;
     const { events, schedule } = this.parts;
     const startedAtMs = performance.now();
@@ -255,13 +275,13 @@ export class Runs {
 
   /**
    * Continues the keepalives for a task that the worker has given up while its handler still runs. This keeps other
-   * workers from running the same thread meanwhile. A handler with a `timeoutMs` gets no such keepalives, so that it
+   * workers from running the same thread meanwhile. For a handler with a `timeoutMs`, they end at `untilMs`, so that it
    * cannot block its thread for ever if it hangs.
    */
-  #keepLease(held: HeldTask, running: Promise<unknown>, timeoutMs: number | undefined): void {
+  #keepLease(held: HeldTask, running: Promise<unknown>, reason: Error, untilMs: number): void {
     const { leases } = this.parts;
-    if (held.cancelReason instanceof WorkerStoppedError) leases.lose(held, 'stopped');
-    if (held.isLost && timeoutMs === undefined) leases.keepDuring(held, running);
+    if (reason instanceof WorkerStoppedError) leases.lose(held, 'stopped');
+    if (held.isLost) leases.keepDuring(held, running, untilMs);
   }
 
   #endRun(held: HeldTask, ending: RunEnding, cancelReason: Error | null, durationMs: number): void {
@@ -282,7 +302,6 @@ export class Runs {
     } else if (settlement?.kind === 'fail') {
       const error = errorOf(ending.kind === 'threw' ? ending.thrown : settlement.thrown);
       events.emit('failed', { task, error, durationMs });
-    } else if (settlement?.kind === 'release' && ending.kind === 'returned')
-      events.reportReturnAfterGrace(task);
+    }
   }
 }

@@ -5,7 +5,7 @@ import { errorOf, FollowUpRefusedError } from './errors.js';
 import type { HeldTask } from './held-task.js';
 import type { AskedPause } from './pausing.js';
 import { failedForBody, failInstead, isInvalidRequest, keep, resend, type BatchParts } from './resending.js';
-import { fail, followUpCountOf, pauseOf } from './settlement.js';
+import { fail, followUpCountOf, pauseOf, resultErrorOf } from './settlement.js';
 
 type ExchangeBody = BodyOf<typeof routes.exchange>;
 
@@ -71,12 +71,13 @@ export class SettlementBatch {
       } else if (settlement === null || settlement.kind === 'release') {
         this.#released.push(held);
       } else if (settlement.kind === 'complete') {
-        const { result, followUps } = settlement;
+        const { result, loss, followUps } = settlement;
         this.#completed.push(held);
         this.items.complete.push({
           id,
           leaseToken,
           ...(result === undefined ? {} : { result }),
+          ...(loss === null ? {} : { resultError: resultErrorOf(loss) }),
           ...(followUps === undefined ? {} : { followUps: followUps.map(({ task }) => task) }),
         });
       } else {
@@ -142,13 +143,13 @@ export class SettlementBatch {
   async retryExchange(error: unknown): Promise<boolean> {
     const sent = [...this.#completed, ...this.#failed];
     const isForBody = await failedForBody(sent, error, this.parts);
-    await resend(sent, { error, isForBody }, this.parts);
+    resend(sent, { error, isForBody }, this.parts);
     return isForBody;
   }
 
   /** Queues the releases again. A release has no content, so its body is never the cause of the failure. */
-  retryReleases(error: unknown): Promise<void> {
-    return resend(this.#released, { error, isForBody: false }, this.parts);
+  retryReleases(error: unknown): void {
+    resend(this.#released, { error, isForBody: false }, this.parts);
   }
 
   #apply(held: HeldTask, result: ItemResult | undefined): void {
@@ -186,7 +187,7 @@ export class SettlementBatch {
   #announceSubstitute({ task, settlement, failedSendings, runMs }: HeldTask, isCompleted: boolean): void {
     const { events } = this.parts;
     if (failedSendings?.original.kind !== 'complete' || settlement === failedSendings.original) return;
-    if (settlement?.kind === 'complete' && settlement.loss !== null)
+    if (settlement?.kind === 'complete' && settlement.loss !== null && failedSendings.original.loss === null)
       events.reportDroppedResult(task, settlement.loss);
     else if (settlement?.kind === 'fail' && !isCompleted)
       events.emit('failed', { task, error: errorOf(settlement.thrown), durationMs: runMs });

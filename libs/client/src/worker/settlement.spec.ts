@@ -12,7 +12,7 @@ import { settlementOf, type RunEnding } from './settlement.js';
 
 const returned = (value?: unknown): RunEnding => ({ kind: 'returned', value });
 const threw = (thrown: unknown): RunEnding => ({ kind: 'threw', thrown });
-const abandoned: RunEnding = { kind: 'abandoned' };
+const abandoned: RunEnding = { kind: 'abandoned', reason: new WorkerStoppedError() };
 
 const cyclic: { self?: unknown } = {};
 cyclic.self = cyclic;

@@ -1,3 +1,4 @@
+import { limits } from '@spool/contracts';
 import { causeOf, memberOf } from './error-text.js';
 import {
   failureOf,
@@ -18,6 +19,7 @@ export type Settlement =
   | {
       readonly kind: 'complete';
       readonly result: unknown;
+      /** Why the result is missing, which Spool stores as `resultError`. */
       readonly loss: Error | null;
       /** The follow-ups; absent if there are none. */
       readonly followUps?: readonly StoredFollowUp[];
@@ -39,11 +41,9 @@ export type RunEnding =
       readonly kind: 'returned';
       readonly value: unknown;
       readonly followUps?: readonly StoredFollowUp[];
-      /** Whether the handler has read its signal, and so may have returned because of it. */
-      readonly isSignalUsed?: boolean;
     }
   | { readonly kind: 'threw'; readonly thrown: unknown }
-  | { readonly kind: 'abandoned' };
+  | { readonly kind: 'abandoned'; readonly reason: Error };
 
 const itemBytes = 100;
 
@@ -60,10 +60,15 @@ export const fail = (thrown: unknown): Extract<Settlement, { kind: 'fail' }> => 
   }
 };
 
+export const resultErrorOf = (loss: Error): string =>
+  fail(loss).failure.error.message.slice(0, limits.resultErrorBytes) ||
+  'The result cannot be converted to JSON.';
+
 const complete = (returned: unknown, followUps: readonly StoredFollowUp[] | undefined): Settlement => {
   const stored = storedResultOf(returned);
-  const lazy = lazyResultErrorOf(returned, stored.loss === null);
-  const { value: result, bytes, loss } = lazy === null ? stored : { value: undefined, bytes: 0, loss: lazy };
+  const loss = lazyResultErrorOf(returned, stored.loss === null) ?? stored.loss;
+  const result = loss === null ? stored.value : undefined;
+  const bytes = loss === null ? stored.bytes : resultErrorOf(loss).length;
   if (followUps === undefined) return { kind: 'complete', result, loss, bytes: itemBytes + bytes };
   const total = followUps.reduce((sum, followUp) => sum + followUp.bytes, itemBytes + bytes);
   return { kind: 'complete', result, loss, followUps, bytes: total };
@@ -122,22 +127,11 @@ const decidesRetry = (ending: RunEnding): boolean =>
 
 /**
  * Decides the settlement of a run, or returns null if the lease is lost. `reason` is why the run was cancelled, if it
- * was. A handler that returns after a cancellation still completes its task, with two exceptions:
- *
- * - The run has follow-ups, which may be incomplete.
- * - The worker is stopping, and the handler has read its signal and returns nothing. Its work is probably unfinished,
- *   so the task is released.
+ * was. A run that ends by returning has finished its work, because `runs.ts` turns any other return into a throw.
  */
 export const settlementOf = (ending: RunEnding, reason: Error | null): Settlement | null => {
   if (reason instanceof LeaseLostError) return null;
-  if (ending.kind === 'returned') {
-    const { value, followUps } = ending;
-    const hasGivenUp = ending.isSignalUsed === true && (value === undefined || value === null);
-    if ((followUps !== undefined || hasGivenUp) && reason instanceof WorkerStoppedError) return release;
-    return followUps !== undefined && reason instanceof HandlerTimeoutError
-      ? fail(reason)
-      : complete(value, followUps);
-  }
+  if (ending.kind === 'returned') return complete(ending.value, ending.followUps);
   const thrown = ending.kind === 'threw' ? ending.thrown : undefined;
   const pause = pauseIn(thrown);
   if (pause !== undefined) return { kind: 'release', pause, thrown, bytes: itemBytes };

@@ -107,7 +107,7 @@ export class Settler {
       const options = settlingOptions(ended, keepaliveTimeoutMs);
       batch.applyReleases((await settings.client.tasks.releaseBatch(items, options)).results);
     } catch (error) {
-      await batch.retryReleases(error);
+      batch.retryReleases(error);
     }
   }
 }

@@ -39,7 +39,7 @@ export interface ShutdownParts {
  * ```text
  * at once          polls are cancelled, and waiting tasks are released
  * after 2 s        polls that are still open are aborted
- * after graceMs    running handlers get a WorkerStoppedError; a task is released when its handler throws
+ * after graceMs    running handlers get a WorkerStoppedError; an unfinished task is released when its handler ends
  * 0.5 s later      a task whose handler still runs is lost as `stopped`, because a release would free its thread
  * 5 s later        every task that is still held is lost as `stopped`, and the stop ends
  * ```

@@ -3,6 +3,7 @@ import type { FollowUps } from './follow-ups.js';
 import type { HeldTask } from './held-task.js';
 import { taskLogger } from './logging.js';
 import type { WorkerTask } from './options.js';
+import { resultOf } from './returned-values.js';
 import type { RunLog } from './run-log.js';
 import { storedProgressOf } from './stored-values.js';
 
@@ -14,7 +15,7 @@ class LazySignal {
   static readonly #property = {
     enumerable: true,
     get(this: LazySignal): AbortSignal {
-      return this.#held.signal;
+      return this.#held.signal.take();
     },
   };
 
@@ -31,10 +32,21 @@ class LazySignal {
   }
 }
 
-/** Tells the worker how to find out whether a task may complete without its result. */
-export const declareResultNeed = (task: object, needsResult: () => Promise<boolean>): void => {
+/**
+ * Waits for the result of a handler's call. If the handler has read its signal and returns after the signal fired, this
+ * rejects with the signal's reason, so that validation and middleware do not take the return for a success.
+ */
+export const finishedResultOf = async (task: object, call: unknown): Promise<unknown> => {
   const held = LazySignal.heldOf(task);
-  if (held !== null) held.needsResult = needsResult;
+  const throwIfUnfinished = (): void => {
+    if (held?.signal.isHeeded === true && held.cancelReason !== null) throw held.cancelReason;
+  };
+  const returned = await call;
+  // An array can hold promises, which must settle first.
+  if (!Array.isArray(returned)) throwIfUnfinished();
+  const result = await resultOf(returned);
+  throwIfUnfinished();
+  return result;
 };
 
 /** The task that a handler gets. */

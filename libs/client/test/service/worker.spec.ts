@@ -219,7 +219,11 @@ describe('A handler', () => {
 
     await untilSettled(record, 2);
 
-    expect(await here.task(bad)).toMatchObject({ state: 'COMPLETED', attempt: 1 });
+    expect(await here.task(bad)).toMatchObject({
+      state: 'COMPLETED',
+      attempt: 1,
+      resultError: expect.stringContaining('bigint'),
+    });
     expect(record.resultDropped).toMatchObject([{ task: { id: bad } }]);
     expect(await here.task(good)).toMatchObject({ state: 'COMPLETED', result: 'good' });
   });
@@ -363,7 +367,7 @@ describe('A hung handler', () => {
         },
         works: () => 'done',
       },
-      { concurrency: 1 },
+      { concurrency: 1, keepaliveTimeoutMs: 3_000 },
     );
 
     await untilSettled(record, 1);

@@ -71,13 +71,31 @@ export const outcomeCases: readonly Case[] = [
     },
   },
   {
+    name: 'returned-error',
+    rule: 'Fail the attempt of a handler that returns an error.',
+    source: 'worker-protocol.md#a-result-that-is-a-failure',
+    async run(stage) {
+      const { id, state } = await stage.ended(await stage.enqueue({ returnError: true, text }));
+      check(state === 'DEAD', `Task ${id} has returned an error, but is ${state}.`);
+    },
+  },
+  {
     name: 'oversized-result',
-    rule: 'If a result is too large, complete the task without it, or fail the task for good.',
+    rule: 'If a result is too large, complete the task without it.',
     source: 'worker-protocol.md#when-an-outcome-is-refused',
     queue: { maxAttempts: 2 },
     async run(stage) {
       const { id, attempt } = await stage.ended(await stage.enqueue({ text: 'x'.repeat(70_000) }));
       check(attempt === 1, `Task ${id} ran again.`);
+    },
+  },
+  {
+    name: 'result-error',
+    rule: 'If a result cannot be stored, send the reason as resultError.',
+    source: 'worker-protocol.md#when-an-outcome-is-refused',
+    async run(stage) {
+      const { id, resultError } = await stage.completed(await stage.enqueue({ text: 'x'.repeat(70_000) }));
+      check(resultError !== undefined, `Task ${id} does not say why its result is missing.`);
     },
   },
   {

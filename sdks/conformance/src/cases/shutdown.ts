@@ -61,16 +61,10 @@ export const shutdownCases: readonly Case[] = [
     run: (stage) => stopsAndReleases(stage, { onStop: 'return' }),
   },
   {
-    name: 'sigterm-finished',
-    rule: 'Complete the task of a handler that was told to stop, but says that it has finished.',
+    name: 'sigterm-partial-result',
+    rule: 'Release the task of a handler that has noticed the stop, even if it returns a result.',
     ...withoutTime,
-    async run(stage) {
-      const { id } = await stage.begin({ waitFor: stage.gate().file, onStop: 'finish' });
-      terminate(stage);
-      await exited(stage);
-      const { state } = await stage.client.tasks.get(id);
-      check(state === 'COMPLETED', `Task ${id} was finished, but is ${state}.`);
-    },
+    run: (stage) => stopsAndReleases(stage, { onStop: 'finish', text: '12 of 100' }),
   },
   {
     name: 'sigterm-unstoppable',

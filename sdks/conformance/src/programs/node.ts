@@ -36,6 +36,7 @@ const handle = async (task: WorkerTask) => {
     if (signal.aborted && order.onStop === 'return') return undefined;
     if (order.followUpQueue !== undefined)
       task.followUp({ queue: order.followUpQueue, type: 'next', payload });
+    if (order.returnError === true) return new Error('Returned.');
     if (order.fail !== undefined && !existsSync(order.failUntil ?? '')) throw errorOf(order.fail, order);
     if (order.returnFunction === true) return () => print('called', id, leaseToken);
     return { text: order.text, serial: order.serial, amount: order.amount };

@@ -71,7 +71,7 @@ const complete = async (task: Task): Promise<void> => {
   if (status === 0 && isIn('lost-exchange')) await run(task, 5_000);
   else if (status === 0 && isIn('random-kills')) await sleep(200).then(() => run(task, 5_000));
   else if (status === 429 && isIn('retry-after')) await complete(task);
-  else if (status === 403) await send(task, 'complete');
+  else if (status === 403 || isIn('result-error')) await send(task, 'complete');
   else if (status >= 400) await send(task, 'fail', { error: { message: 'Refused.' } });
 };
 
@@ -102,10 +102,10 @@ const shutDown = async (): Promise<void> => {
   isStopping = true;
   for (const [task, stop] of running) {
     stop.abort();
-    while (isIn('lost-release', 'sigterm-early-return', 'sigterm-finished') && running.has(task))
+    while (isIn('lost-release', 'sigterm-early-return', 'sigterm-partial-result') && running.has(task))
       await sleep(10);
-    if (isIn('lost-release', 'sigterm-unstoppable', 'sigterm-finished')) await send(task, 'release');
-    if (isIn('sigterm-early-return')) await complete(task);
+    if (isIn('lost-release', 'sigterm-unstoppable')) await send(task, 'release');
+    if (isIn('sigterm-early-return', 'sigterm-partial-result')) await complete(task);
   }
   process.exit();
 };

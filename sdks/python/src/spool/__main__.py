@@ -19,8 +19,9 @@ def main() -> None:
     add_options(parser)
     options = parser.parse_args()
     sys.path.insert(0, os.getcwd())
+    modules = [target.partition(":")[0] for target in options.workers]
     try:
-        serve(lambda: [_load(target, parser) for target in options.workers], options)
+        serve(lambda: [_load(target, parser) for target in options.workers], modules, options)
     except StartError as error:
         parser.exit(2, f"{parser.prog}: error: {error}\n")
 

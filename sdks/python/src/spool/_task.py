@@ -79,8 +79,8 @@ class Task(TaskView[P_co]):
         """Whether the handler must stop.
 
         The lease is lost or about to end, or a stopping worker has waited long enough. An async
-        handler also gets `asyncio.CancelledError`. Leave unfinished work by raising. If the work
-        is done all the same, say so by returning a result other than `None`.
+        handler also gets `asyncio.CancelledError`. A handler that has learnt of the cancellation
+        does not complete its task, whatever it returns.
         """
         return self._attempt.cancellation.check()
 

@@ -29,22 +29,25 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     add("--health-host", default="0.0.0.0", metavar="HOST", help="by default %(default)s")
 
 
-def serve(load: Callable[[], Sequence[Worker]], options: argparse.Namespace) -> None:
+def serve(
+    load: Callable[[], Sequence[Worker]], modules: Sequence[str], options: argparse.Namespace
+) -> None:
+    """`modules` names the modules of the workers, whose packages log at the level INFO."""
     for name, most in _LIMITS.items():
         if (value := getattr(options, name)) is not None and not 1 <= value <= most:
             raise StartError(
                 f"--{name.replace('_', '-')} must be from 1 to {most}, but is {value}."
             )
     if parent := Parent.find():
-        _Process(parent).run(load(), options.concurrency)
+        _Process(parent).run(load(), modules, options.concurrency)
     elif options.processes == 1:
         process = _Process(None)
         with _health(options, process.problems):
-            process.run(load(), options.concurrency)
+            process.run(load(), modules, options.concurrency)
     elif os.name != "posix":
         raise StartError("--processes needs Linux or macOS. Start the command several times.")
     else:
-        _set_up_logging()
+        _set_up_logging([])
         supervisor = Supervisor(options.processes)
         with _health(options, supervisor.problems):
             if status := supervisor.run():
@@ -65,13 +68,15 @@ class _Process:
             found.add(WORKER_FAILED if has_crashed else problem.code)
         return found
 
-    def run(self, workers: Sequence[Worker], concurrency: int | None) -> None:
+    def run(
+        self, workers: Sequence[Worker], modules: Sequence[str], concurrency: int | None
+    ) -> None:
         self._workers = list(dict.fromkeys(workers))
         if concurrency:
             for worker in workers:
                 worker._settings = replace(worker._settings, concurrency=concurrency)
         # After the imports, so that the application's own configuration wins.
-        _set_up_logging()
+        _set_up_logging(modules)
         try:
             if not any(worker._declarations for worker in workers):
                 require_work_scope(workers)
@@ -101,8 +106,12 @@ def _health(
         raise StartError(f"Cannot open the health port {port} on {host}: {error}") from error
 
 
-def _set_up_logging() -> None:
-    if not logger.hasHandlers():
-        logging.basicConfig(
-            level=logging.INFO, format="%(asctime)s %(levelname)s %(name)s: %(message)s"
-        )
+def _set_up_logging(modules: Sequence[str]) -> None:
+    """Leaves the root logger's level alone. At INFO, httpx logs every URL with its token."""
+    if logger.hasHandlers():
+        return
+    logging.basicConfig(format="%(asctime)s %(levelname)s %(name)s: %(message)s")
+    for package in {"spool", *(module.partition(".")[0] for module in modules)}:
+        own = logging.getLogger(package)
+        if own.level == logging.NOTSET and own.getEffectiveLevel() > logging.INFO:
+            own.setLevel(logging.INFO)

@@ -2,8 +2,8 @@
 
 import asyncio
 import threading
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 
 from .background import log, logger
 
@@ -14,6 +14,9 @@ class Cancellation:
         self.closed = False
         self.noticed = False
         """Whether the handler knows of the cancellation, and may have returned because of it."""
+        self.is_handler_open = False
+        """At other times, a look at the cancellation is only that of a middleware."""
+        self._is_shielded = False
         self._changed = threading.Condition()
         self._callbacks: list[Callable[[], object]] = []
         self._running_callbacks = 0
@@ -31,9 +34,22 @@ class Cancellation:
 
     def check(self) -> bool:
         cancelled = self.reason is not None
-        if cancelled:
+        if cancelled and self.is_handler_open:
             self.noticed = True
         return cancelled
+
+    def raise_if_noticed(self) -> None:
+        if self.noticed:
+            raise asyncio.CancelledError(self.reason)
+
+    @contextmanager
+    def shielded(self) -> Iterator[None]:
+        """Marks a wait of the worker, whose CancelledError does not reach the handler's work."""
+        self._is_shielded = True
+        try:
+            yield
+        finally:
+            self._is_shielded = False
 
     def add(self, callback: Callable[[], object]) -> None:
         with self._changed:
@@ -70,7 +86,8 @@ class Cancellation:
                 self._task.get_loop().call_soon_threadsafe(self._cancel_task, self._task)
 
     def _cancel_task(self, task: asyncio.Task[object]) -> None:
-        self.noticed = True
+        if not self._is_shielded:
+            self.noticed = True
         task.cancel(self.reason)
 
     def _start(self, callback: Callable[[], object]) -> None:

@@ -11,6 +11,7 @@ from functools import partial
 from types import AsyncGeneratorType, CodeType, GeneratorType
 
 from .. import _pydantic
+from .cancellation import Cancellation
 
 _LAZY = (Iterable, AsyncIterable, Awaitable, Future)
 _DATA = (str, bytes, bytearray, Enum)
@@ -26,18 +27,18 @@ def can_wait_for(result: object) -> bool:
     return False
 
 
-async def outcome_of(result: object) -> object:
+async def outcome_of(result: object, cancellation: Cancellation) -> object:
     """Waits for a result, and for whatever that result gives in turn."""
     while can_wait_for(result) and not _is_on_another_loop(result):
         begun = result
         if isinstance(begun, Future):
-            result = await _outlast(begun)
+            result = await _outlast(begun, cancellation)
         elif inspect.isawaitable(begun):
             result = await begun
         # Some connections, and the models of some ORMs, give themselves when they are awaited.
         if result is begun:
             break
-    return result
+    return await _values_of(result, cancellation)
 
 
 def _is_on_another_loop(result: object) -> bool:
@@ -49,37 +50,59 @@ def _is_on_another_loop(result: object) -> bool:
     )
 
 
-async def _outlast(future: Future[object]) -> object:
+async def _outlast(future: Future[object], cancellation: Cancellation) -> object:
     """Ignores a cancellation, because the work behind the future would go on."""
     waiting = asyncio.wrap_future(future)
-    while not waiting.done():
-        with suppress(asyncio.CancelledError):
-            await asyncio.wait([waiting])
+    with cancellation.shielded():
+        while not waiting.done():
+            with suppress(asyncio.CancelledError):
+                await asyncio.wait([waiting])
     return waiting.result()
 
 
-def raise_failure_in(result: object) -> None:
-    """A collection of nothing but futures stands for the handler's work, so a failed one counts.
+def futures_in(result: object) -> list[Future[object] | asyncio.Future[object]]:
+    """The futures of a collection that stand for the handler's work.
 
-    A future beside other values may be only a side effect.
+    A future that a dict has beside other values may be only a side effect.
     """
-    failure = None
     with suppress(Exception):
-        for part in _parts_of(result):
-            if not isinstance(part, Future | asyncio.Future):
-                return
-            if failure is None and part.done() and not part.cancelled():
-                failure = part.exception()
-    if failure is not None:
-        raise failure
+        parts = list(_parts_of(result, (dict, list, tuple, set)))
+        if not all(isinstance(part, Future | asyncio.Future) for part in parts):
+            parts = list(_parts_of(result, (list, tuple, set)))
+        return [part for part in parts if isinstance(part, Future | asyncio.Future)]
+    return []
 
 
-def _parts_of(result: object, depth: int = 0) -> Iterator[object]:
-    if depth < _MAX_DEPTH and isinstance(result, dict | list | tuple | set):
+def _parts_of(result: object, kinds: tuple[type, ...], depth: int = 0) -> Iterator[object]:
+    if depth < _MAX_DEPTH and isinstance(result, kinds) and isinstance(result, Iterable):
         for item in result.values() if isinstance(result, dict) else result:
-            yield from _parts_of(item, depth + 1)
+            yield from _parts_of(item, kinds, depth + 1)
     else:
         yield result
+
+
+async def _values_of(result: object, cancellation: Cancellation) -> object:
+    """Also waits after a failure, so that no retry starts beside the remaining work."""
+    futures = futures_in(result)
+    if not futures:
+        return result
+    here = [f for f in futures if isinstance(f, asyncio.Future) and not _is_on_another_loop(f)]
+    try:
+        await asyncio.gather(*(f for f in here if not f.done()), return_exceptions=True)
+    finally:
+        for future in futures:
+            if isinstance(future, Future):
+                with suppress(BaseException):
+                    await _outlast(future, cancellation)
+    return _replaced(result, {id(future): future.result() for future in futures if future.done()})
+
+
+def _replaced(result: object, values: dict[int, object], depth: int = 0) -> object:
+    if depth < _MAX_DEPTH and isinstance(result, dict):
+        return {key: _replaced(item, values, depth + 1) for key, item in result.items()}
+    if depth < _MAX_DEPTH and isinstance(result, list | tuple | set):
+        return [_replaced(item, values, depth + 1) for item in result]
+    return values.get(id(result), result)
 
 
 def refuse_unstarted(handler: object, result: object) -> None:

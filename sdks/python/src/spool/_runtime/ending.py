@@ -9,9 +9,14 @@ from dataclasses import dataclass
 from .._errors import InvalidPayloadError, NonRetryableError, PauseLimitKeyError, RetryAfterError
 from .._json import Fields, present
 from .error_text import shorten, stack_of
+from .returned_failures import ResponseNotOkError
 
 _MAX_CAUSES = 20
 _MAX_REASON_UNITS = 500
+_TYPES: dict[type, str] = {
+    InvalidPayloadError: "INVALID_PAYLOAD",
+    ResponseNotOkError: "RESPONSE_NOT_OK",
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,7 +44,7 @@ class Ending:
         except Exception:
             message = ""
         error = {
-            "type": "INVALID_PAYLOAD" if kind is InvalidPayloadError else kind.__name__,
+            "type": _TYPES.get(kind, kind.__name__),
             "message": shorten(message, 32_768),
             "stack": stack_of(raised),
         }
@@ -64,8 +69,9 @@ class Ending:
 
     def reduced(self, why: str) -> Ending | None:
         """What to send if this is refused, with the smallest loss."""
-        if "result" in self.item:
-            return Ending(present(followUps=self.item.get("followUps")))
+        if "result" in self.item or "resultError" in self.item:
+            reason = result_error(why) if "result" in self.item else None
+            return Ending(present(followUps=self.item.get("followUps"), resultError=reason))
         if not self.failed:
             return Ending.follow_up_refused(why) if "followUps" in self.item else None
         error = dict(Fields(self.item["error"]).members)
@@ -77,6 +83,10 @@ class Ending:
                 "message": "The error of the handler was refused. See the log of the worker.",
             }
         return Ending(self.item | {"error": error})
+
+
+def result_error(why: str) -> str:
+    return shorten(why, 1_000)
 
 
 def _reason(message: str) -> str | None:

@@ -32,7 +32,7 @@ class Command(BaseCommand):
             workers = _workers_of(options.queues)
             # Checks and imports can open connections, which this thread never uses again.
             connections.close_all()
-            serve(lambda: workers, options)
+            serve(lambda: workers, read_settings().workers, options)
         except (StartError, ImproperlyConfigured) as error:
             raise CommandError(str(error), returncode=2) from error
 

@@ -23,6 +23,7 @@ final class Attempt {
   private final Consumer<Json.Raw> onProgress;
   private boolean ended;
   private volatile boolean hasPaused;
+  private volatile boolean hasFinished;
   private volatile @Nullable ThreadContext atFailure;
 
   Attempt(WorkerSettings.Hooks hooks, Consumer<Json> log) {
@@ -84,7 +85,7 @@ final class Attempt {
             && Choices.in(ending.thrown()) instanceof PauseLimitKeyException asked
             && pause.test(asked);
     var outcome =
-        task.isCancelled() || hasPaused
+        cancellation.reason() != null || hasPaused
             ? WorkerListener.Outcome.CANCELLED
             : ending.isFailure() ? WorkerListener.Outcome.FAILED : WorkerListener.Outcome.COMPLETED;
     if (outcome == WorkerListener.Outcome.FAILED) {
@@ -104,6 +105,11 @@ final class Attempt {
           Traces.within(
               task.traceparent().orElse(null),
               () -> hooks.results().finish(task, proceed(task, handler, 0)));
+      // A stream can end early, and a middleware can catch the exception of a cancelled handler.
+      if (!hasFinished && cancellation.reason() != null) {
+        throw new CancellationException(cancellation.reason());
+      }
+      cancellation.throwIfHeeded();
     } catch (Throwable e) {
       return Ending.failure(e, requireNonNullElse(atFailure, ThreadContext.EMPTY));
     } finally {
@@ -113,9 +119,8 @@ final class Attempt {
       cancellation.leave();
     }
     return new Ending(
-        new Json()
-            .put("followUps", followUps.isEmpty() ? null : followUps)
-            .put("result", Results.encode(task, result)));
+        Results.completionOf(task, result)
+            .put("followUps", followUps.isEmpty() ? null : followUps));
   }
 
   private <P> @Nullable Object proceed(Task<P> task, Handler<P> handler, int index)
@@ -142,19 +147,26 @@ final class Attempt {
       cancellation.cancel("The test has cancelled the handler.");
       cancellation.deliver();
     }
-    Object result = handler.handle(task);
-    // An interrupt during the wait below does not reach the work behind a future.
-    boolean unfinished = cancellation.isStillInterrupted();
-    result = DeferredWork.awaited(result);
-    if (!hooks.middleware().isEmpty()) {
-      // A transaction or a lock of the middleware must outlast the work, and see its failure.
-      result = Sequences.readAhead(result);
-      DeferredWork.inspect(result);
+    boolean hasMiddleware = !hooks.middleware().isEmpty();
+    cancellation.setHandlerOpen(true);
+    try {
+      Object result = handler.handle(task);
+      // An interrupt during the wait below does not reach the work behind a future.
+      cancellation.noteReturn();
+      result = DeferredWork.awaited(result);
+      if (hasMiddleware) {
+        // A transaction or a lock of the middleware must outlast the work, and see its failure.
+        result = Sequences.readAhead(result);
+        DeferredWork.inspect(result);
+        cancellation.throwIfHeeded();
+        ReturnedFailures.throwIfAny(result);
+      }
+      hasFinished = true;
+      return result;
+    } finally {
+      // Without middleware, all code that still runs is the handler's, such as that of its stream.
+      cancellation.setHandlerOpen(!hasMiddleware);
     }
-    if (unfinished) {
-      throw new CancellationException("The handler has returned with its interrupt flag set.");
-    }
-    return result;
   }
 
   private static void tell(List<WorkerListener> listeners, Consumer<WorkerListener> event) {

@@ -2,6 +2,7 @@ package dev.spool.client;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,8 @@ final class Cancellation {
   private volatile @Nullable String reason;
   private @Nullable Thread thread;
   private boolean delivered;
+  private volatile boolean isHandlerOpen;
+  private volatile boolean isHeeded;
 
   @Nullable String reason() {
     return reason;
@@ -24,13 +27,30 @@ final class Cancellation {
     if (reason == null) {
       return false;
     }
+    if (isHandlerOpen) {
+      isHeeded = true;
+    }
     deliver();
     return true;
   }
 
-  /** Whether the handler, on whose thread this runs, was interrupted and has kept the flag. */
-  synchronized boolean isStillInterrupted() {
-    return delivered && Thread.currentThread().isInterrupted();
+  /** While the handler is not open, a look at the cancellation is only that of a middleware. */
+  void setHandlerOpen(boolean isOpen) {
+    isHandlerOpen = isOpen;
+  }
+
+  /** Runs on the handler's thread, when the handler has returned. */
+  synchronized void noteReturn() {
+    if (delivered && !HandlerThread.hasMissedInterrupt()) {
+      isHeeded = true;
+    }
+  }
+
+  /** Throws if the handler knows of the cancellation, and so may have left its work. */
+  void throwIfHeeded() {
+    if (isHeeded) {
+      throw new CancellationException(reason);
+    }
   }
 
   synchronized void enter() {
@@ -59,6 +79,7 @@ final class Cancellation {
         return;
       }
     }
+    isHeeded = true;
     run(action);
   }
 
@@ -75,10 +96,14 @@ final class Cancellation {
       return;
     }
     delivered = true;
+    // An action can end the handler's work, even if a middleware has registered it.
+    if (isHandlerOpen && !actions.isEmpty()) {
+      isHeeded = true;
+    }
     for (var action : actions) {
       startedActions.add(CompletableFuture.runAsync(() -> run(action), Loop.BACKGROUND));
     }
-    thread.interrupt();
+    HandlerThread.deliverTo(thread);
   }
 
   private static void run(AutoCloseable action) {

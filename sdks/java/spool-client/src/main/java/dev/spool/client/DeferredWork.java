@@ -61,6 +61,8 @@ final class DeferredWork {
   private final List<Exception> failures = new ArrayList<>();
   private @Nullable Class<?> lazyType;
   private boolean hasData;
+  private boolean hasFailureOutsideMaps;
+  private int openMaps;
 
   private DeferredWork() {}
 
@@ -73,13 +75,13 @@ final class DeferredWork {
   }
 
   /**
-   * Waits for the futures in a collection. A collection of nothing but futures stands for the
-   * handler's work, so it throws if one of them fails.
+   * Waits for the futures in a collection. It throws if one of them fails, unless that future may
+   * be only a side effect, because a map has it beside other values.
    */
   static DeferredWork inspect(@Nullable Object result) throws Exception {
     var work = new DeferredWork();
     work.visit(result, 0, false);
-    if (!work.hasData && !work.failures.isEmpty()) {
+    if (!work.failures.isEmpty() && (!work.hasData || work.hasFailureOutsideMaps)) {
       throw work.failures.get(0);
     }
     return work;
@@ -118,6 +120,7 @@ final class DeferredWork {
         visit(awaited(value), depth, true);
       } catch (Exception e) {
         failures.add(e);
+        hasFailureOutsideMaps |= openMaps == 0;
       }
       return;
     }
@@ -128,7 +131,10 @@ final class DeferredWork {
     if (parts == null) {
       hasData |= !isInFuture;
     } else {
+      int maps = value instanceof Map<?, ?> ? 1 : 0;
+      openMaps += maps;
       parts.forEach(part -> visit(part, depth + 1, isInFuture));
+      openMaps -= maps;
     }
   }
 

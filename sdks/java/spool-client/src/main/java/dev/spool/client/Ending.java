@@ -19,12 +19,20 @@ record Ending(Json item, @Nullable Throwable thrown, ThreadContext context) {
     } else if (named instanceof RetryAfterException retry) {
       item.put("retryAfterMs", retry.delay());
     }
-    String type =
-        named instanceof InvalidPayloadException ? "INVALID_PAYLOAD" : named.getClass().getName();
+    String type = typeOf(named);
     var error =
         error(type, Objects.toString(named.getMessage(), ""))
             .put("stack", ErrorText.stackOf(thrown));
     return new Ending(item.put("error", error), thrown, context);
+  }
+
+  private static String typeOf(Throwable thrown) {
+    if (thrown instanceof ReturnedFailures.ResponseNotOkException) {
+      return "RESPONSE_NOT_OK";
+    }
+    return thrown instanceof InvalidPayloadException
+        ? "INVALID_PAYLOAD"
+        : thrown.getClass().getName();
   }
 
   static Ending followUpRefused(String why) {
@@ -52,7 +60,9 @@ record Ending(Json item, @Nullable Throwable thrown, ThreadContext context) {
                   "ERROR_REFUSED",
                   "The error of the handler was refused. See the log of the worker."));
     } else if (item.has("result")) {
-      less.put("result", null);
+      less.put("result", null).put("resultError", Results.reasonOf(why));
+    } else if (item.has("resultError")) {
+      less.put("resultError", null);
     } else {
       return item.has("followUps") ? Optional.of(followUpRefused(why)) : Optional.empty();
     }

@@ -80,7 +80,8 @@ public final class FakeAttempt {
               stored
                   .put("state", "COMPLETED")
                   .put("error", null)
-                  .put("result", outcome.get("result")));
+                  .put("result", outcome.get("result"))
+                  .put("resultError", outcome.get("resultError")));
     } else if (started.hasPaused() || started.cancellation.reason() != null) {
       change(stored -> stored.put("state", "ENQUEUED").put("attempt", view.attempt() - 1));
     } else {

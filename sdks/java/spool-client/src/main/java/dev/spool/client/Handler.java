@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 public interface Handler<P> {
   /**
    * Does the work before it returns. Returning completes the task, and throwing fails the attempt.
-   * A {@linkplain Task#isCancelled cancelled} handler that returns with its interrupt flag set has
-   * not completed the task. The worker waits for a returned future, and reads a returned stream to
-   * its end. It does not run other work, such as a publisher or a lambda. It completes the task,
-   * and logs a warning.
+   * So does returning an exception, or an HTTP response that is not 2xx. A handler that has noticed
+   * its {@linkplain Task#isCancelled cancellation} does not complete the task. The worker waits for
+   * a returned future, and reads a returned stream to its end. It does not run other work, such as
+   * a publisher or a lambda. It completes the task, and logs a warning.
    *
    * @return the result of the task, or null for none
    */

@@ -9,6 +9,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -85,11 +86,15 @@ final class Loop {
   }
 
   static ThreadFactory daemons(String name) {
+    return daemons(name, (work, numbered) -> new Thread(null, work, numbered, 0, false));
+  }
+
+  static ThreadFactory daemons(String name, BiFunction<Runnable, String, Thread> create) {
     var count = new AtomicInteger();
     // A new thread would get the class loader of the shared loop, not that of the application.
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
     return work -> {
-      var thread = new Thread(null, work, name + "-" + count.incrementAndGet(), 0, false);
+      var thread = create.apply(work, name + "-" + count.incrementAndGet());
       thread.setDaemon(true);
       thread.setContextClassLoader(loader);
       return thread;

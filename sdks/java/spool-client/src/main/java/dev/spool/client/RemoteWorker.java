@@ -298,12 +298,6 @@ final class RemoteWorker extends SpoolWorker {
       Log.info("Task " + lease.id + " is unfinished, and goes back to the queue.");
       release(lease);
     } else {
-      if (cancelled) {
-        Log.warn(
-            "Task "
-                + lease.id
-                + " completes, because its cancelled handler has returned without the interrupt flag.");
-      }
       reports.add(report);
     }
     wake();

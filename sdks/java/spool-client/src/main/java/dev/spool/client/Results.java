@@ -1,6 +1,5 @@
 package dev.spool.client;
 
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -8,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns what the outermost middleware returns into the result of a task. A value that cannot be
- * read or encoded is dropped, because the work is done and a failure would repeat it.
+ * read or encoded becomes a resultError, because the work is done and a failure would repeat it.
  */
 final class Results {
   /** A limit, because producers choose types freely. */
   private static final int MAX_WARNED_TYPES = 1_000;
 
-  /** A value that is ready for the codec. If it is suspect, the log has a warning about it. */
-  record Finished(@Nullable Object value, boolean isSuspect) {}
+  /** A value that is ready for the codec, or the reason why there is none. */
+  record Finished(@Nullable Object value, @Nullable Throwable loss) {}
 
   private final Set<String> warnedTypes = ConcurrentHashMap.newKeySet();
 
@@ -29,32 +28,40 @@ final class Results {
       if (task.isCancelled() || !ClosedSources.explain(e, items.isEmpty())) {
         throw e;
       }
-      drop(task, e, false);
-      return new Finished(null, false);
+      Log.warn("The stream of " + task + " has a closed source, so its work may not have run.", e);
+      return new Finished(null, e);
     }
     var work = DeferredWork.inspect(value);
+    ReturnedFailures.throwIfAny(value);
     work.sideFailure()
         .ifPresent(e -> Log.warn("A future in the result of " + task + " has failed.", e));
     work.lazyType().ifPresent(type -> warnOnce(task, type));
-    return new Finished(value, work.lazyType().isPresent());
+    return new Finished(value, null);
   }
 
-  static Json.@Nullable Raw encode(Task<?> task, Finished result) {
+  /** The item of an exchange, with the result or the reason why it is missing. */
+  static Json completionOf(Task<?> task, Finished result) {
+    Throwable loss = result.loss();
     try {
-      return result.value() == null
-          ? null
-          : Json.checked("result", task.codec.encode(result.value()), Checks.RESULT_BYTES);
+      if (result.value() != null) {
+        String text = task.codec.encode(result.value());
+        return new Json().put("result", Json.checked("result", text, Checks.RESULT_BYTES));
+      }
     } catch (RuntimeException | StackOverflowError e) {
-      drop(task, e, result.isSuspect());
-      return null;
+      loss = e;
     }
+    if (loss == null) {
+      return new Json();
+    }
+    String message = loss.getMessage();
+    return new Json()
+        .put(
+            "resultError",
+            reasonOf(message == null || message.isEmpty() ? loss.toString() : message));
   }
 
-  private static void drop(Task<?> task, Throwable cause, boolean hasWarned) {
-    if (!hasWarned) {
-      Log.warn("The result of " + task + " is dropped.", cause);
-    }
-    task.log(Level.WARNING, "The result is dropped. " + cause.getMessage());
+  static String reasonOf(String text) {
+    return ErrorText.shorten(text, 1_000);
   }
 
   private void warnOnce(Task<?> task, Class<?> lazyType) {

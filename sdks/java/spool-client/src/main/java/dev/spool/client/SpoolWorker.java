@@ -105,7 +105,7 @@ public abstract class SpoolWorker implements AutoCloseable {
     Builder(SpoolClient client, String queue) {
       this.client = client;
       this.queue = queue;
-      this.threads = Loop.daemons("spool-" + queue);
+      this.threads = HandlerThread.factory("spool-" + queue);
     }
 
     /**

@@ -29,9 +29,9 @@ public final class Task<P> extends TaskView<P> {
 
   /**
    * Whether the handler must stop, because the lease is lost or about to end, or because a stopping
-   * worker has waited long enough. The worker also interrupts the handler. Leave unfinished work by
-   * throwing, or by returning with the interrupt flag set. If the work is done all the same, clear
-   * the flag with {@link Thread#interrupted()} before you return.
+   * worker has waited long enough. The worker also interrupts the handler. A handler that has
+   * learnt of the cancellation, from this method, from {@link #onCancel} or from the interrupt,
+   * does not complete its task, whatever it returns.
    */
   public boolean isCancelled() {
     return attempt.cancellation.isNoticed();

@@ -2,6 +2,7 @@ package dev.spool.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
@@ -107,7 +108,9 @@ class ClosedSourcesTest {
   }
 
   private void expectNoResult(Object result) {
-    assertThat(run(() -> result).result(Object.class)).isNull();
+    var run = run(() -> result);
+    assertThat(run.error()).isEmpty();
+    assertThatThrownBy(() -> run.result(Object.class)).hasMessageContaining("result is missing");
   }
 
   /** Stands for a handler that returns from within a try-with-resources block. */

@@ -24,6 +24,7 @@ public final class Conformance {
       String blockUntil,
       Boolean crash,
       Boolean returnFunction,
+      Boolean returnError,
       String followUpQueue,
       String fail,
       Boolean retryable,
@@ -111,7 +112,6 @@ public final class Conformance {
         throw e;
       }
       if (order.onStop().equals("return")) {
-        Thread.currentThread().interrupt();
         return null;
       }
     }
@@ -124,6 +124,9 @@ public final class Conformance {
     }
     if (order.followUpQueue() != null) {
       task.followUp(order.followUpQueue(), NewTask.of("next", order));
+    }
+    if (Boolean.TRUE.equals(order.returnError())) {
+      return new IllegalStateException("Returned.");
     }
     if (order.fail() == null || (order.failUntil() != null && !isMissing(order.failUntil()))) {
       Runnable function = () -> print("called " + task.id() + " " + task.leaseToken());

@@ -92,9 +92,9 @@ class FakeSpoolTest {
     assertThat(unfinished.followUps(Long.class)).isEmpty();
 
     Thread.currentThread().interrupt();
-    var finished =
+    var cleared =
         spool.run(NewTask.of(1), Long.class, task -> Thread.interrupted() && task.isCancelled());
-    assertThat(finished.result(Boolean.class)).isTrue();
+    assertThat(cleared.error()).containsInstanceOf(CancellationException.class);
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.spool.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.opentelemetry.api.trace.Span;
@@ -14,9 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -63,7 +66,8 @@ class WorkerIT extends WithSpool {
       var invalid = failureOf(NewTask.of(Map.of("k".repeat(60_000), 1)).withMaxAttempts(100));
       assertThat(invalid.errorType()).contains("INVALID_PAYLOAD");
       assertThat(invalid).hasMessageContaining("java.lang.Long");
-      assertThat(resultOf(NewTask.of("large", 1))).isNull();
+      assertThatThrownBy(() -> resultOf(NewTask.of("large", 1)))
+          .hasMessageContaining("result is missing");
       assertThat(List.of(resultOf(NewTask.of(1)), resultOf(NewTask.of(1)))).containsOnly("done");
     }
   }
@@ -71,44 +75,66 @@ class WorkerIT extends WithSpool {
   @Test
   @SuppressWarnings("FutureReturnValueIgnored")
   void completesAtAStopOnlyWhatIsFinished() throws Exception {
-    var started = new CountDownLatch(4);
+    var kinds = List.of("sleeps", "swallows", "polls", "reads", "future", "blind");
+    var started = new CountDownLatch(kinds.size());
+    var seenByMiddleware = ConcurrentHashMap.<String>newKeySet();
     Handler<String> handler =
         task -> {
-          if (task.payload().equals("future")) {
+          String kind = task.payload();
+          if (kind.equals("future")) {
             var done = new CompletableFuture<String>();
-            task.onCancel(() -> done.complete("done"));
-            return new CompletableFuture<String>() {
-              @Override
-              public CompletableFuture<String> toCompletableFuture() {
-                // The handler has returned, and the worker waits.
-                started.countDown();
-                return done;
-              }
-            };
+            task.onCancel(() -> done.complete("12 of 100"));
+            started.countDown();
+            return done;
           }
           started.countDown();
-          if (task.payload().equals("sleeps")) {
-            try {
-              Thread.sleep(90_000);
-            } catch (InterruptedException e) {
+          try {
+            switch (kind) {
+              case "polls" -> spinUntil(task::isCancelled);
+              case "reads" -> spinUntil(Thread.currentThread()::isInterrupted);
+              case "blind" -> {
+                spinUntil(() -> seenByMiddleware.contains("polls"));
+                long end = System.nanoTime() + 300_000_000;
+                spinUntil(() -> System.nanoTime() > end);
+              }
+              default -> Thread.sleep(90_000);
+            }
+          } catch (InterruptedException e) {
+            if (kind.equals("sleeps")) {
               Thread.currentThread().interrupt();
             }
           }
-          while (!task.isCancelled()) {
-            Thread.onSpinWait();
-          }
-          return task.payload().equals("finishes") && Thread.interrupted();
+          return "12 of 100";
         };
-    var ids =
-        Stream.of("sleeps", "polls", "finishes", "future")
-            .map(kind -> spool.enqueue(queue, NewTask.of(kind)).id())
-            .toList();
-    var worker = spool.worker(queue).handleOthers(String.class, handler).start();
+    var ids = kinds.stream().map(kind -> spool.enqueue(queue, NewTask.of(kind)).id()).toList();
+    var worker =
+        spool
+            .worker(queue)
+            .middleware(
+                (task, next) -> {
+                  try {
+                    return next.call();
+                  } finally {
+                    if (task.isCancelled()) {
+                      seenByMiddleware.add(String.valueOf(task.payload()));
+                    }
+                  }
+                })
+            .handleOthers(String.class, handler)
+            .start();
     started.await();
     assertThat(worker.stop(Duration.ZERO)).isTrue();
+    assertThat(seenByMiddleware).contains("blind");
     assertThat(ids)
         .map(id -> read(id).string("state") + " " + read(id).number("attempt", -1))
-        .containsExactly("ENQUEUED 0", "ENQUEUED 0", "COMPLETED 1", "COMPLETED 1");
+        .containsExactly(
+            "ENQUEUED 0", "ENQUEUED 0", "ENQUEUED 0", "ENQUEUED 0", "ENQUEUED 0", "COMPLETED 1");
+  }
+
+  private static void spinUntil(BooleanSupplier condition) {
+    while (!condition.getAsBoolean()) {
+      Thread.onSpinWait();
+    }
   }
 
   @Test

@@ -112,6 +112,7 @@ final class HandlerScanner {
                 new FoundHandler<>(name, definition.type(), definition.payloadType(), handler)));
       }
       checkMethod(bean, owner, method);
+      requireRollback(bean, owner, method);
     } catch (IllegalArgumentException | IllegalStateException | BeanExpressionException e) {
       throw new IllegalStateException(
           "Invalid @SpoolHandler on " + name + ": " + e.getMessage(), e);
@@ -131,8 +132,10 @@ final class HandlerScanner {
                 task -> bean.handler.handle(task))));
     try {
       checkCalls(name, bean);
+    } catch (RollbackCheck.CommitsOnInterruptException e) {
+      throw e;
     } catch (RuntimeException | LinkageError e) {
-      // The checks only warn, so they must not keep an application from starting.
+      // A check that cannot run must not keep an application from starting.
       LogFactory.getLog(HandlerScanner.class).debug("Cannot check the TaskHandler " + name, e);
     }
   }
@@ -142,14 +145,24 @@ final class HandlerScanner {
     List<HandlerCalls.Call> calls = HandlerCalls.of(handler);
     checkResult(handler, calls);
     if (AopUtils.isAopProxy(bean.handler)) {
-      checkMethod(name, handler, ClassUtils.getMethod(handler, "handle", Task.class));
+      Method handle = ClassUtils.getMethod(handler, "handle", Task.class);
+      checkMethod(name, handler, handle);
+      requireRollback(name, handler, handle);
       return;
     }
     for (HandlerCalls.Call call : calls) {
-      for (String called : context.getBeanNamesForType(call.receiver())) {
+      String[] beans = context.getBeanNamesForType(call.receiver());
+      // A call within the handler's own class may bypass the proxy, and so the transaction.
+      boolean isCertain =
+          beans.length == 1 && !call.receiver().getName().equals(HandlerCalls.sourceOf(handler));
+      for (String called : beans) {
         Class<?> owner = classOf(context.getBeanFactory(), called);
         if (owner != Object.class && !Modifier.isPrivate(call.method().getModifiers())) {
-          checkMethod(called, owner, AopUtils.getMostSpecificMethod(call.method(), owner));
+          Method method = AopUtils.getMostSpecificMethod(call.method(), owner);
+          checkMethod(called, owner, method);
+          if (isCertain) {
+            requireRollback(called, owner, method);
+          }
         }
       }
     }
@@ -195,8 +208,11 @@ final class HandlerScanner {
               "A TaskHandler calls the @Async method %s, so its task can complete before that method has run. If the method does the work of the task, remove @Async, or return the method's CompletableFuture."
                   .formatted(name));
     }
+  }
+
+  private void requireRollback(String bean, Class<?> owner, Method method) {
     if (HAS_TRANSACTIONS) {
-      RollbackCheck.warn(context, name, owner, method);
+      RollbackCheck.require(context, nameOf(bean, owner, method), owner, method);
     }
   }
 

@@ -6,14 +6,14 @@ import java.nio.channels.ClosedByInterruptException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 
-/** Warns of a handler whose transaction would commit when the worker interrupts it. */
+/** Refuses a handler whose transaction would commit when the worker interrupts it. */
 final class RollbackCheck {
   private static final Set<Integer> BEGINS_NO_TRANSACTION =
       Set.of(
@@ -21,10 +21,20 @@ final class RollbackCheck {
           TransactionDefinition.PROPAGATION_NOT_SUPPORTED,
           TransactionDefinition.PROPAGATION_NEVER);
 
+  static final class CommitsOnInterruptException extends IllegalStateException {
+    private static final long serialVersionUID = 1L;
+
+    CommitsOnInterruptException(String name, Exception thrown) {
+      super(
+          "The handler %s commits half its work if the worker interrupts it, because its transaction does not roll back on %s. Add rollbackFor = Exception.class to its @Transactional, or rollbackOn to Jakarta's."
+              .formatted(name, thrown.getClass().getSimpleName()));
+    }
+  }
+
   private RollbackCheck() {}
 
   /** Asks Spring's own rules, which know every kind of annotation and the global rollbackOn. */
-  static void warn(BeanFactory beans, String name, Class<?> owner, Method method) {
+  static void require(BeanFactory beans, String name, Class<?> owner, Method method) {
     List<Exception> interruptions =
         List.<Exception>of(
                 new InterruptedException(),
@@ -45,14 +55,19 @@ final class RollbackCheck {
         .filter(AnnotationTransactionAttributeSource.class::isInstance)
         .map(source -> source.getTransactionAttribute(method, owner))
         .filter(rules -> rules != null && writes(rules))
-        .flatMap(rules -> interruptions.stream().filter(thrown -> !rules.rollbackOn(thrown)))
+        .flatMap(rules -> interruptions.stream().filter(thrown -> commitsUnasked(rules, thrown)))
         .findFirst()
         .ifPresent(
-            thrown ->
-                LogFactory.getLog(RollbackCheck.class)
-                    .warn(
-                        "The handler %s commits half its work if the worker interrupts it, because its transaction does not roll back on %s. Add rollbackFor = Exception.class to its @Transactional, or rollbackOn to Jakarta's."
-                            .formatted(name, thrown.getClass().getSimpleName())));
+            thrown -> {
+              throw new CommitsOnInterruptException(name, thrown);
+            });
+  }
+
+  /** A handler that saves its progress can ask for the commit, with noRollbackFor. */
+  private static boolean commitsUnasked(TransactionAttribute rules, Exception thrown) {
+    return !rules.rollbackOn(thrown)
+        && !(rules instanceof RuleBasedTransactionAttribute named
+            && named.getRollbackRules().stream().anyMatch(rule -> rule.getDepth(thrown) >= 0));
   }
 
   private static boolean writes(TransactionAttribute rules) {

@@ -20,9 +20,9 @@ import java.lang.annotation.Target;
  *
  * <p>The method may be {@code @Transactional}. Its transaction commits before the task is
  * completed. Set {@code rollbackFor = Exception.class}, or {@code rollbackOn} in Jakarta's
- * annotation, because Spring otherwise commits after an {@code InterruptedException}. When the
- * application starts, the starter warns about each handler method that could commit after an
- * interrupt.
+ * annotation, because Spring otherwise commits after an {@code InterruptedException}. The
+ * application does not start if a handler method would commit after an interrupt, unless its {@code
+ * noRollbackFor} asks for that.
  *
  * <p>The application does not start if two handlers have the same queue and type. Nor does it start
  * if a handler method is static, is {@code @Async}, returns a future or a publisher, or cannot be

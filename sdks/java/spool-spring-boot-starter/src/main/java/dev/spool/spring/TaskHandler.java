@@ -23,8 +23,8 @@ public final class TaskHandler<P> {
    * Refer to the method of an injected bean, and not of {@code this}, so that
    * {@code @Transactional} applies.
    *
-   * <p>When the application starts, the starter warns if the function directly calls a
-   * transactional method that could commit after an interrupt.
+   * <p>The application does not start if the function directly calls a transactional method of
+   * another bean that would commit after an interrupt.
    *
    * <p>The function must not leave its work to a {@code void} method with {@code @Async}. The
    * starter warns of such a call. It also warns if the function returns the {@code Mono} or {@code

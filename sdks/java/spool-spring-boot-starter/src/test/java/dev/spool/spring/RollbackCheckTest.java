@@ -2,25 +2,17 @@ package dev.spool.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.spool.client.FakeSpool;
 import dev.spool.client.Handler;
 import dev.spool.client.NewTask;
 import dev.spool.client.Task;
 import dev.spool.client.TaskDefinition;
 import java.io.IOException;
-import java.util.List;
-import java.util.function.Consumer;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -83,40 +75,25 @@ class RollbackCheckTest {
   @EnableTransactionManagement(rollbackOn = RollbackOn.ALL_EXCEPTIONS)
   static class Global extends OnMethod {}
 
-  private static List<String> warningsOf(Runnable start) {
-    var logger = (Logger) LoggerFactory.getLogger(RollbackCheck.class);
-    var lines = new ListAppender<ILoggingEvent>();
-    lines.start();
-    logger.setLevel(Level.WARN);
-    logger.setAdditive(false);
-    logger.addAppender(lines);
-    start.run();
-    logger.detachAppender(lines);
-    return lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+  static class AsksForCommit extends Work {
+    @Override
+    @Transactional(noRollbackFor = InterruptedException.class)
+    public void handle() throws InterruptedException {
+      super.handle();
+    }
   }
 
-  private static List<String> warningsOf(Class<?> bean, Consumer<BeanFactory> use) {
-    var application =
-        Applications.withFake("DataSource", "DataSourceTransactionManager", "Transaction")
-            .withPropertyValues("spring.datasource.generate-unique-name=true")
-            .withUserConfiguration(bean);
-    return warningsOf(
-        () -> application.run(context -> use.accept(context.getSourceApplicationContext())));
+  private ApplicationContextRunner applicationWith(String bean) throws ClassNotFoundException {
+    return Applications.withFake("DataSource", "DataSourceTransactionManager", "Transaction")
+        .withPropertyValues("spring.datasource.generate-unique-name=true")
+        .withUserConfiguration(Class.forName(getClass().getName() + "$" + bean));
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "OnMethod, 1",
-    "OnClass, 1",
-    "Jakarta, 1",
-    "RollsBack, 0",
-    "JakartaRollsBack, 0",
-    "Global, 0"
-  })
-  void warnsExactlyIfAnInterruptCommits(String bean, int commits) throws ClassNotFoundException {
-    var warnings =
-        warningsOf(
-            Class.forName(getClass().getName() + "$" + bean),
+  @CsvSource({"RollsBack, 0", "JakartaRollsBack, 0", "Global, 0", "AsksForCommit, 1", "Work, 1"})
+  void startsIfAnInterruptCommitsNothingUnasked(String bean, int rows) throws Exception {
+    applicationWith(bean)
+        .run(
             beans -> {
               var jdbc = new JdbcTemplate(beans.getBean(DataSource.class));
               jdbc.execute("CREATE TABLE halves (id INT)");
@@ -124,21 +101,24 @@ class RollbackCheckTest {
               Thread.currentThread().interrupt();
               assertThat(spool.run("q", NewTask.of(1)).error())
                   .containsInstanceOf(InterruptedException.class);
-              assertThat(jdbc.queryForList("SELECT id FROM halves")).hasSize(commits);
+              assertThat(jdbc.queryForList("SELECT id FROM halves")).hasSize(rows);
             });
-    assertThat(warnings)
-        .hasSize(commits)
-        .allMatch(line -> line.contains(bean + ".handle") && line.contains("rollbackFor"));
   }
 
   @Transactional
-  static class Declarations {
-    @SpoolHandler(queue = "q", type = "a")
+  static class Any {
+    @SpoolHandler(queue = "q")
     public void any() throws Exception {}
+  }
 
-    @SpoolHandler(queue = "q", type = "b")
+  @Transactional
+  static class Io {
+    @SpoolHandler(queue = "q")
     public void io() throws IOException {}
+  }
 
+  @Transactional
+  static class Harmless {
     @SpoolHandler(queue = "q", type = "c")
     public void unchecked() {}
 
@@ -159,10 +139,6 @@ class RollbackCheckTest {
 
     public void called(long id) throws Exception {}
 
-    public void delegated() throws Exception {}
-
-    public void unrelated(Task<Long> task) throws Exception {}
-
     @Transactional(rollbackFor = Exception.class)
     public String safe(Task<Long> task) throws Exception {
       return "";
@@ -177,55 +153,65 @@ class RollbackCheckTest {
     }
   }
 
-  @Import({Service.class, Proxied.class})
-  static class Typed {
-    static TaskHandler<Long> of(String type, Handler<Long> handler) {
-      return TaskHandler.of(TaskDefinition.of("q", type, Long.class), handler);
-    }
+  static TaskHandler<Long> of(Handler<Long> handler) {
+    return TaskHandler.of(TaskDefinition.of("q", "a", Long.class), handler);
+  }
 
+  @Import(Service.class)
+  static class Reference {
     @Bean
-    TaskHandler<Long> reference(Service service) {
-      return of("a", service::referenced);
+    TaskHandler<Long> handler(Service service) {
+      return of(service::referenced);
     }
+  }
 
+  @Import(Service.class)
+  static class Lambda {
     @Bean
-    TaskHandler<Long> lambda(Service service) {
+    TaskHandler<Long> handler(Service service) {
       return of(
-          "b",
           task -> {
             service.called(task.payload());
             return null;
           });
     }
+  }
 
+  @Import(Service.class)
+  static class Anonymous {
     @Bean
-    TaskHandler<Long> anonymous(Service service) {
+    TaskHandler<Long> handler(Service service) {
       return of(
-          "c",
           new Handler<>() {
             @Override
             public Object handle(Task<Long> task) throws Exception {
-              service.delegated();
+              service.called(task.payload());
               return "";
             }
           });
     }
+  }
 
+  @Import(Proxied.class)
+  static class ProxiedBean {
     @Bean
-    TaskHandler<Long> bean(Handler<Long> proxied) {
-      return of("d", proxied);
+    TaskHandler<Long> handler(Handler<Long> proxied) {
+      return of(proxied);
     }
+  }
 
+  @Import(Service.class)
+  static class Safe {
     @Bean
-    TaskHandler<Long> safe(Service service) {
-      return of("e", service::safe);
+    TaskHandler<Long> handler(Service service) {
+      return of(service::safe);
     }
   }
 
   static class InOneClass {
     @Bean
-    static TaskHandler<Long> handler(InOneClass self) {
-      return Typed.of("a", self::work);
+    TaskHandler<Long> handler() {
+      return of(this::work);
     }
 
     @Transactional
@@ -234,19 +220,31 @@ class RollbackCheckTest {
     }
   }
 
-  @Test
-  void warnsOfTheMethodsBehindTypedHandlers() {
-    assertThat(warningsOf(InOneClass.class, beans -> {})).hasSize(1);
-    assertThat(warningsOf(Typed.class, beans -> {}))
-        .map(line -> line.replaceAll(".*\\.(\\w+) \\(bean.*", "$1"))
-        .containsExactlyInAnyOrder("referenced", "called", "delegated", "handle");
+  @ParameterizedTest
+  @CsvSource({
+    "OnMethod, OnMethod.handle",
+    "OnClass, OnClass.handle",
+    "Jakarta, Jakarta.handle",
+    "Any, Any.any",
+    "Io, Io.io",
+    "Reference, Service.referenced",
+    "Lambda, Service.called",
+    "Anonymous, Service.called",
+    "ProxiedBean, Proxied.handle"
+  })
+  void refusesToStartIfAnInterruptCommits(String bean, String method) throws Exception {
+    applicationWith(bean)
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasStackTraceContaining(method)
+                    .hasStackTraceContaining("rollbackFor"));
   }
 
-  @Test
-  void warnsOnlyOfAWritingTransactionThatAnInterruptCanEnd() {
-    assertThat(warningsOf(Declarations.class, beans -> {}))
-        .map(line -> line.replaceAll(".*Declarations\\.(\\w+) \\(.*", "$1"))
-        .containsExactlyInAnyOrder("any", "io");
-    assertThat(warningsOf(Work.class, beans -> {})).isEmpty();
+  @ParameterizedTest
+  @CsvSource({"Harmless", "Safe", "InOneClass"})
+  void startsUnlessTheCommitIsCertain(String bean) throws Exception {
+    applicationWith(bean).run(context -> assertThat(context).hasNotFailed());
   }
 }
