@@ -1,6 +1,7 @@
 package dev.spool.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.spool.client.FakeSpool;
 import dev.spool.client.NewTask;
@@ -79,7 +80,9 @@ class DatabaseStreamsTest {
   }
 
   private static void expectNoResult(Callable<Object> handler) {
-    assertThat(run(handler).result(Object.class)).isNull();
+    var run = run(handler);
+    assertThat(run.error()).isEmpty();
+    assertThatThrownBy(() -> run.result(Object.class)).hasMessageContaining("result is missing");
   }
 
   private static Stream<Integer> numbersOf(JdbcTemplate jdbc) {
