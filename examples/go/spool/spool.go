@@ -63,19 +63,23 @@ func NewClient(serverURL, apiKey string) (*Client, error) {
 	if apiKey = strings.TrimSpace(apiKey); apiKey == "" {
 		return nil, errors.New("spool: the API key is empty")
 	}
+	transport := &http.Transport{
+		Proxy:               http.ProxyFromEnvironment,
+		MaxIdleConnsPerHost: 100,
+		IdleConnTimeout:     30 * time.Second,
+		// Go continues a dial and a handshake after the context of its request has ended.
+		TLSHandshakeTimeout: callTimeout,
+		// Without pings, HTTP/2 keeps sending requests into a dead connection.
+		HTTP2: &http.HTTP2Config{SendPingTimeout: callTimeout, PingTimeout: callTimeout / 2},
+	}
+	// This makes Go choose its protocols before it sees the dialer, which would turn HTTP/2
+	// off. ForceAttemptHTTP2 would change a TLS config that other clients may share.
+	transport.CloseIdleConnections()
+	transport.DialContext = (&net.Dialer{Timeout: callTimeout}).DialContext
 	return &Client{url: strings.TrimRight(serverURL, "/") + "/v1/", apiKey: apiKey, HTTPClient: &http.Client{
 		// A redirect would turn a POST into a GET.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-		Transport: &http.Transport{
-			Proxy:               http.ProxyFromEnvironment,
-			MaxIdleConnsPerHost: 100,
-			IdleConnTimeout:     30 * time.Second,
-			// Go continues a dial and a handshake after the context of its request has ended.
-			DialContext:         (&net.Dialer{Timeout: callTimeout}).DialContext,
-			TLSHandshakeTimeout: callTimeout,
-			// Without pings, HTTP/2 keeps sending requests into a dead connection.
-			HTTP2: &http.HTTP2Config{SendPingTimeout: callTimeout, PingTimeout: callTimeout / 2},
-		},
+		Transport:     transport,
 	}}, nil
 }
 

@@ -460,7 +460,6 @@ func TestSpeaksHTTP2UnlessGivenTLSConfig(t *testing.T) {
 	trusted := x509.NewCertPool()
 	trusted.AddCert(server.Certificate())
 	transport := s.client.HTTPClient.Transport.(*http.Transport)
-	transport.CloseIdleConnections() // Makes Go choose the protocols, and create its own config.
 	transport.TLSClientConfig.RootCAs = trusted
 	protocol := s.enqueue(spool.NewTask{})
 	s.check(protocol == "HTTP/2.0", protocol)

@@ -439,19 +439,22 @@ describe('A stop', () => {
     expect(worker.counts).toEqual({ waiting: 0, running: 0, unsettled: 0, overdue: 0 });
   });
 
-  it('aborts running handlers after the grace, and settles their results', async () => {
+  it('aborts running handlers after the grace, and releases their tasks whatever they return', async () => {
     const queue = await here.makeQueue();
     const { id } = await here.enqueue(queue);
+    let reason: unknown;
     const { worker, record } = startWorker(queue, async ({ signal }) => {
       await once(signal, 'abort');
-      return String(signal.reason instanceof WorkerStoppedError);
+      reason = signal.reason;
+      return { sent: 12 };
     });
     await until('the run', () => worker.counts.running === 1);
 
     await worker.stop({ graceMs: 0 });
 
-    expect(record.settled).toMatchObject([{ outcome: 'completed' }]);
-    expect(await here.task(id)).toMatchObject({ state: 'COMPLETED', result: 'true' });
+    expect(reason).toBeInstanceOf(WorkerStoppedError);
+    expect(record.settled).toMatchObject([{ outcome: 'released' }]);
+    expect(await here.task(id)).toMatchObject({ state: 'ENQUEUED', attempt: 0 });
   });
 
   it('ends at once without tasks, and the worker cannot start again', async () => {

@@ -71,9 +71,8 @@ public abstract class SpoolWorker implements AutoCloseable {
 
   /**
    * Takes no more tasks, and lets the handlers finish. After the timeout, it cancels the remaining
-   * handlers and waits up to 3 more seconds. The task of a handler that then throws, or returns
-   * with its interrupt flag set, is released. The lease of a handler that does not end is left to
-   * expire.
+   * handlers and waits up to 3 more seconds. The task of a handler that then throws, or has noticed
+   * its cancellation, is released. The lease of a handler that does not end is left to expire.
    *
    * @return whether all handlers have ended and no outcome is still waiting to be reported
    */
