@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { changeTo, failbackAfterMs, firstIdAfterLoss, mayBeBlip, standingOf } from './failover.js';
+import { changeTo, firstIdAfterLoss, mayBeBlip, standingOf } from './failover.js';
 
 const primary = (text) => (text === null ? null : { server: text[0], term: Number(text.slice(1)) });
 const seen = (server, stored, more = {}) => ({
@@ -35,10 +35,6 @@ describe('The standing of a server', () => {
     ['the first server of a replica', null, seen('A', 'A1'), 'new'],
   ])('%s', (_, own, server, standing) => {
     expect(standingOf(primary(own), server)).toBe(standing);
-  });
-
-  it('lets a failback to a stale primary wait for 30 seconds', () => {
-    expect(failbackAfterMs).toBe(30_000);
   });
 });
 

@@ -23,16 +23,10 @@ export interface SeenServer {
  * How a Spool replica must treat the database server that it has reached:
  * - `current`: the replica may go on writing there.
  * - `read-only`: the replica may only read there.
- * - `stale`: the server is a former primary that has not replicated from its successor.
+ * - `stale`: the server is a former primary that has not replicated from its successor. The replica never writes there.
  * - `new`: the replica must adopt this server as its primary before it writes there.
  */
 export type ServerStanding = 'current' | 'read-only' | 'stale' | 'new';
-
-/**
- * How long the database address must point to a former primary before Spool treats that as a failback. A shorter period
- * may be an accident, such as a cached address.
- */
-export const failbackAfterMs = 30_000;
 
 const namesItself = (seen: SeenServer): seen is SeenServer & { readonly stored: Primary } =>
   seen.stored?.server === seen.server;

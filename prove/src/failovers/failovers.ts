@@ -7,8 +7,8 @@ import { Strangers } from './strangers.js';
 
 /** A replica leaves the old server within this time of the move of the address. */
 const leaveWithinMs = 10_000;
-/** A replica returns to a server that it has left once the address has led there for 30 s. */
-const returnWithinMs = 30_000 + leaveWithinMs + 5_000;
+/** How long the replicas are watched while the address leads to a former primary that lacks later commits. */
+const refuseForMs = 25_000;
 /** Time to find the new primary, and for a producer's call to the old one to end. */
 const resumeWithinMs = 20_000;
 const lagMs = 2_000;
@@ -86,7 +86,7 @@ export const failback: Failover = {
     await run.expectWrites(resumeWithinMs);
     await run.expectProgress();
     await switchOver(run, 'cut');
-    await run.expectWrites(returnWithinMs);
+    await run.expectWrites(resumeWithinMs);
   },
 };
 
@@ -145,9 +145,18 @@ export const writableOldPrimary: Failover = {
       `Spool still wrote to the old primary ${leaveWithinMs / 1_000} s after the address had moved`,
     );
     await pair.promote('cut');
-    // The first server has nothing of what the second one has committed.
+    await pause(leaveWithinMs);
+    const commitsAtReturn = await commitsOf(pair.primary);
+    await pause(refuseForMs);
+    run.expect(
+      commitsAtReturn === (await commitsOf(pair.primary)),
+      'old primary',
+      'Spool returned to the old primary by itself, although that lacks later commits',
+    );
+    // The first server has nothing of what the second one has committed, and the operator accepts that loss.
+    await queryServer({ rootUrl: databaseOn(pair.primary, run) }, "UPDATE primary_server SET server = ''");
     run.lostPeriods.push({ fromMs: lostFromMs, untilMs: performance.now() });
-    await run.expectWrites(returnWithinMs);
+    await run.expectWrites(resumeWithinMs);
   },
 };
 

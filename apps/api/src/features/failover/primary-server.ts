@@ -1,11 +1,4 @@
-import {
-  changeAfterMs,
-  changeTo,
-  failbackAfterMs,
-  mayBeBlip,
-  type ServerStanding,
-  standingOf,
-} from '@spool/thread-engine';
+import { changeAfterMs, changeTo, mayBeBlip, type ServerStanding, standingOf } from '@spool/thread-engine';
 import type { Logger } from 'pino';
 import type { CommitWatch } from '../../database/commit-watch.js';
 import { type DatabaseServer, withPlainConnection } from '../../database/data-source.js';
@@ -46,8 +39,8 @@ interface Sighting extends ServerFacts {
  */
 const lookTimeoutMs = 3_000;
 /**
- * Writes pause once the database's address has pointed back to a former primary for this long. If that lasts, Spool
- * switches back to that server, and anything written to the current primary in the meantime would be lost.
+ * Writes pause once the database's address has pointed back to a former primary for this long. A shorter period may
+ * be an accident, such as a cached address. Spool never switches back to that server, because it lacks later commits.
  */
 const pauseForStaleAfterMs = 3_000;
 
@@ -266,9 +259,7 @@ export class PrimaryServer implements ServerGate {
       return 'wait';
     }
     if (this.stale !== null) {
-      const staleMs = nowMs - this.stale.sinceMs;
-      if (staleMs >= failbackAfterMs) return 'change';
-      if (staleMs >= pauseForStaleAfterMs) this.refusals.pauseFor('stale', seen.name);
+      if (nowMs - this.stale.sinceMs >= pauseForStaleAfterMs) this.refusals.pauseFor('stale', seen.name);
       return 'wait';
     }
     if (missedMs >= changeAfterMs || !mayBeBlip(this.own, seen, this.isOwnReadOnly)) return 'change';

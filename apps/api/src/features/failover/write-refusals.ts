@@ -6,7 +6,7 @@ const reasons = {
   'other-server':
     'The address of the database leads to another server. Spool writes there only if that lasts, because it may be a standby.',
   stale:
-    'The address of the database leads to a former primary that lacks later commits. Spool writes there only if that lasts for 30 seconds.',
+    'The address of the database leads to a former primary that lacks later commits. Spool does not write there. Move the address back, or accept the loss: see docs/running/runbooks.md#accept-the-loss-of-later-commits.',
   changing: 'The database server is changing, and Spool has not recorded the change on the new server yet.',
   'read-only': 'The address of the database leads to a read-only server.',
   'several-servers':

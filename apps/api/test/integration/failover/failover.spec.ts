@@ -1,8 +1,10 @@
 // @nightly It starts two database servers.
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { eventually, until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
+import { inRepository } from '@spool/test-bed/support/manual.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { createConnection } from 'mysql2/promise';
 import { connectDataSource } from '../../../src/database/data-source.js';
@@ -192,7 +194,7 @@ describe('A failback', () => {
     expect(await losses()).toEqual([]);
   });
 
-  it('to a stale primary waits until the address has led there for 30 seconds without a break', async () => {
+  it('to a stale primary takes no writes, however long it lasts, until an operator accepts the loss', async () => {
     const { first, second, spool, tasks, queue, moveTo, lastId, losses, enqueueStatus } = await movedOnce();
     const lookAfter = async (seconds, server) => {
       moveTo(server);
@@ -207,10 +209,18 @@ describe('A failback', () => {
     expect(await enqueueStatus(queue)).toBe(201);
     await lookAfter(1, first);
     await lookAfter(10, first);
+    await lookAfter(86_400, first);
     await lookAfter(10, first);
     expect([await enqueueStatus(queue), await countTasks(first)]).toEqual([503, 0]);
+    const ready = await spool.call('GET', '/health/ready');
+    expect([ready.status, JSON.stringify(ready.body)]).toEqual([
+      200,
+      expect.stringContaining('former primary'),
+    ]);
 
-    await lookAfter(10, first);
+    const runbook = readFileSync(inRepository('docs/running/runbooks.md'), 'utf8');
+    await runOn(first, name, /^UPDATE primary_server .*/m.exec(runbook)[0]);
+    await lookAfter(1, first);
     expect(BigInt((await tasks.enqueue(queue)).id)).toBeGreaterThan(lastId + 1n);
     expect(await countTasks(first)).toBe(1);
     await followFor10s(spool);
