@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { redactionMark as mark } from '@spool/contracts';
+import { limits, redactionMark as mark } from '@spool/contracts';
 import { isRedactionPath } from '../config/redaction-path.js';
 import { Redaction } from './redaction.js';
 
@@ -59,6 +59,58 @@ describe('Redacted paths', () => {
   });
 });
 
+describe('A list with placeholders', () => {
+  const paths = ['/**/iban', '/ibans/*'];
+  const [a, b, c] = ['A', 'B', 'C'].map((name, index) => ({ name, count: index + 1, iban: `DE-${name}` }));
+  const hide = (items) =>
+    items.map((item) => ({ ...item, iban: item.iban.startsWith('DE-') ? mark : item.iban }));
+  const edit = (items) => restored(paths, { items: hide(items) }, { items: [a, b, c] });
+  const refusalAt = (path) => ({ extras: { errors: [{ path, message: expect.stringContaining('moved') }] } });
+
+  it.each([
+    ['removed', [b, c]],
+    ['added', [a, b, c, { name: 'N', iban: 'new' }]],
+    ['removed and added', [b, c, { name: 'N', iban: 'new' }]],
+    ['moved', [b, a, c]],
+    ['moved and edited', [{ ...b, count: 8 }, { ...a, count: 9 }, c]],
+  ])('is refused if items were %s', async (_, items) => {
+    await expect(edit(items)).rejects.toMatchObject(refusalAt('/payload/items'));
+  });
+
+  it.each([
+    ['one value', [a, { ...b, name: 'Bea' }, c]],
+    ['a value to that of another item', [{ ...a, count: 2 }, { ...b, count: 3 }, c]],
+    ['every item', [a, b, c].map((item) => ({ ...item, currency: 'EUR' }))],
+    ['a hidden value', [a, { ...b, iban: 'new' }, c]],
+    ['everything, with real values', [{ ...c, iban: 'new' }]],
+  ])('gets its values back after an edit of %s', async (_, items) => {
+    expect(await edit(items)).toEqual({ items });
+  });
+
+  it('is refused in an outer list, and in a list of hidden values', async () => {
+    const [first, second] = [1, 2].map((id) => ({ id, items: [{ iban: mark }] }));
+    await expect(restored(paths, [second, first], [first, second])).rejects.toMatchObject(
+      refusalAt('/payload'),
+    );
+    await expect(restored(paths, { ibans: [mark] }, { ibans: ['A', 'B'] })).rejects.toMatchObject(
+      refusalAt('/payload/ibans'),
+    );
+  });
+
+  it('is refused if more items were edited than the limit', async () => {
+    const editAll = (length) => {
+      const items = Array.from({ length }, (_, id) => ({ id, iban: `DE-${id}` }));
+      return restored(
+        paths,
+        hide(items).map((item) => ({ ...item, isNew: true })),
+        items,
+      );
+    };
+    expect(await editAll(limits.editedRedactedItems)).toHaveLength(limits.editedRedactedItems);
+    await expect(editAll(limits.editedRedactedItems + 1)).rejects.toMatchObject(refusalAt('/payload'));
+  });
+});
+
 describe('An edited payload', () => {
   const paths = ['/card/number', '/items/*/iban'];
   const original = { card: { number: '4111' }, items: [{ iban: 'x' }, { iban: 'y' }], note: 'old' };
@@ -69,8 +121,8 @@ describe('An edited payload', () => {
   });
 
   it('may replace a hidden value, or leave it out', async () => {
-    const edited = { card: { number: '5500' }, items: [{ iban: mark }], note: 'old' };
-    expect(await restored(paths, edited, original)).toEqual({ ...edited, items: [{ iban: 'x' }] });
+    const edited = { card: { number: '5500' }, items: [{ iban: mark }, {}], note: 'old' };
+    expect(await restored(paths, edited, original)).toEqual({ ...edited, items: [{ iban: 'x' }, {}] });
   });
 
   it.each<[string, unknown]>([

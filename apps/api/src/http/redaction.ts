@@ -2,6 +2,7 @@ import { limits, parseFilter, redactionMark } from '@spool/contracts';
 import { parseRedactionPath, type PathStep } from '../config/redaction-path.js';
 import { isSameJson, parseExact, writeExact } from '../shared/exact-json.js';
 import { payloadTooLarge, validationFailed } from '../shared/spool-error.js';
+import { keepsPlaces } from './list-edits.js';
 
 type Container = Record<string, unknown> | unknown[];
 type Pointer = readonly string[];
@@ -87,7 +88,7 @@ export class Redaction {
 
   /**
    * Replaces the redaction marks in an edited payload with the original values, so that no mark reaches a worker.
-   * Throws `validation_failed` if a mark appears where no value was hidden.
+   * Throws `validation_failed` if a mark appears where no value was hidden, or in a list whose items have changed places.
    */
   async restore(edited: string, readOriginal: () => Promise<string>): Promise<string> {
     if (this.paths.length === 0 || !edited.includes(redactionMark)) return edited;
@@ -95,10 +96,13 @@ export class Redaction {
     const root = asPayload(edited);
     const original = asPayload(text);
     const shown = asPayload(this.redact(text));
-    visitMarks(root, [], (container, place) => {
+    visitMarks(root, [], (_container, place) => {
       if (valueAt(shown, place) !== redactionMark) throw strayMark(place);
-      replace(container, place.at(-1) ?? '', valueAt(original, place));
     });
+    checkLists(root, shown, []);
+    visitMarks(root, [], (container, place) =>
+      replace(container, place.at(-1) ?? '', valueAt(original, place)),
+    );
     return withinLimit(writeExact(valueAt(root, ['payload'])));
   }
 
@@ -124,6 +128,21 @@ export class Redaction {
     return writeExact(hidden);
   }
 }
+
+/**
+ * Marks get their values by position, so each list around a mark must have kept its items in their places. Returns
+ * whether `edited` has a mark.
+ */
+const checkLists = (edited: unknown, shown: unknown, place: Pointer): boolean => {
+  if (!isContainer(edited)) return edited === redactionMark;
+  const hasMark = Object.entries(edited)
+    .map(([name, value]) => checkLists(value, valueAt(shown, [name]), [...place, name]))
+    .includes(true);
+  if (!hasMark || !Array.isArray(edited) || !Array.isArray(shown) || keepsPlaces(shown, edited))
+    return hasMark;
+  const message = `Items of this list seem to be removed, added or moved, so Spool cannot tell which hidden value each "${redactionMark}" stands for. Keep the items in their places, or send the real values.`;
+  throw validationFailed([{ path: pointerText(place), message }]);
+};
 
 const strayMark = (place: Pointer) =>
   validationFailed([
