@@ -21,9 +21,12 @@ const isDayField = (index: number): boolean => index === 3 || index === 5;
 const hasMisplacedQuestionMark = (text: string): boolean =>
   sixFieldsOf(text).some((field, index) => field.includes('?') && (field !== '?' || !isDayField(index)));
 
+/** Matches `TZ=` in front, and `UTC` or a name such as `Asia/Dubai` at the end. A step such as `MON/2` has a number. */
+const hasTimeZone = (text: string): boolean =>
+  /^\s*(?:CRON_)?TZ=|\s(?:UTC|GMT|[a-z]+\/[a-z][\w/+-]*)\s*$/i.test(text);
+
 const findSyntaxIssue = (text: string): string | null => {
-  if (/^\s*(?:CRON_)?TZ=/i.test(text))
-    return 'A cron expression cannot contain a time zone: send that as "timeZone".';
+  if (hasTimeZone(text)) return 'A cron expression cannot contain a time zone: send that as "timeZone".';
   if (/^\s*(?:@every\b|rate\()/i.test(text)) return 'This is an interval: send it as "everyMs".';
   if (/^\s*\d{4}-\d{2}/.test(text)) return `This is a date: a cron expression has ${form}.`;
   if (/\b\d{4}\b/.test(text) && isSingleDate(text))
@@ -125,8 +128,9 @@ const warnOfSteps = (fields: readonly string[]): string[] =>
   steppedFields.flatMap(({ unit, within, size }, index) => {
     const step = Number(/^\*\/(\d+)$/.exec(fields[index] ?? '')?.[1] ?? 1);
     if (size % step === 0) return [];
+    const drift = index < 2 ? '' : ', whose local time moves with daylight saving time';
     return [
-      `"*/${step}" starts again with each ${within}, so it is not every ${step} ${unit}. For a fixed interval, use "everyMs".`,
+      `"*/${step}" starts again with each ${within}, so it is not every ${step} ${unit}. For a fixed interval, use "everyMs"${drift}.`,
     ];
   });
 
