@@ -2,7 +2,7 @@
  * Decides what of a thrown value is stored and logged. An error keeps its type, message, codes, stack and causes. Any
  * other object keeps the values of its `reasonFields`, and only the names of its other fields.
  */
-import { limits, stackWithoutUrlPasswords, withoutUrlPasswords } from '@spool/contracts';
+import { limits, stackWithoutSecrets, textWithoutSecrets } from '@spool/contracts';
 import { builtInClassOf, isRecord } from './json.js';
 
 /** The fields in which validators, HTTP APIs and result types say what has failed, and where. */
@@ -95,7 +95,7 @@ const copyOfError = (error: Error, walk: Walk): Error => {
   const type = typeOf(error);
   const message = asText(reduce(memberOf(error, 'message'), walk));
   const given = memberOf(error, 'stack');
-  const stack = typeof given === 'string' ? stackWithoutUrlPasswords(given) : `${type}: ${message}`;
+  const stack = typeof given === 'string' ? stackWithoutSecrets(given) : `${type}: ${message}`;
   const requestId = memberOf(error, 'requestId');
   const cause = reduce(causeOf(error), walk);
   const fields = {
@@ -151,7 +151,7 @@ const copyOfList = (list: readonly unknown[], walk: Walk): unknown[] => [
 ];
 
 const reduce = (value: unknown, walk: Walk): unknown => {
-  if (typeof value === 'string') return withoutUrlPasswords(value);
+  if (typeof value === 'string') return textWithoutSecrets(value);
   if (typeof value === 'bigint' || typeof value === 'symbol') return String(value);
   if (typeof value === 'function' || ArrayBuffer.isView(value)) return leftOut;
   if (!isRecord(value) || copies.has(value)) return value;

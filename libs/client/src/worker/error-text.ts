@@ -1,5 +1,5 @@
 /** Prints what a handler has thrown. `printable-error.ts` decides what of it may be shown. */
-import { limits, parseTrace, shortenStack, utf8Bytes, withoutUrlPasswords } from '@spool/contracts';
+import { limits, parseTrace, shortenStack, utf8Bytes, textWithoutSecrets } from '@spool/contracts';
 import { isRecord } from '../json.js';
 import {
   attempt,
@@ -31,7 +31,7 @@ export const textOf = (thrown: unknown): string => {
 
 /** The text to report. Spool could not recognise a URL whose password the cut has split from its host. */
 export const messageOf = (thrown: unknown): string =>
-  withoutUrlPasswords(textOf(thrown)).slice(0, limits.errorMessageBytes);
+  textWithoutSecrets(textOf(thrown)).slice(0, limits.errorMessageBytes);
 
 const shortTextOf = (data: unknown): string => {
   const text = textOf(data);

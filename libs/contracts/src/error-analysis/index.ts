@@ -14,5 +14,5 @@ export { errorSummary, isHtmlPage } from './error-summary.js';
 export * from './traces/parse-trace.js';
 export * from './traces/root-cause.js';
 export * from './traces/shorten-stack.js';
-export * from './traces/url-passwords.js';
+export * from './traces/error-secrets.js';
 export type { TracedError, TraceFrame } from './traces/trace.js';

@@ -50,7 +50,9 @@ describe('An error that a worker reports', () => {
     ['smtp://ann@example.com:1234@mail', 'smtp://ann@example.com:***@mail'],
     ['redis://a:1,redis://:s3cret@b,redis://:s3cret@c', 'redis://a:1,redis://:***@b,redis://:***@c'],
     ['{"url":"ftp://app:s3cret@host","to":"a@b.c"}', '{"url":"ftp://app:***@host","to":"a@b.c"}'],
-    ['https://app:s3cret@host?to=a@b.c', 'https://app:***@host?to=a@b.c'],
+    ['https://app:s3cret@host?to=a@b.c', 'https://app:***@host?to=***'],
+    ['https://host:8443?to=a@b.c', 'https://host:8443?to=***'],
+    ['http://[::1]:80?to=a@b.c', 'http://[::1]:80?to=***'],
     [String.raw`https:\/\/app:s3cret@host\/`, String.raw`https:\/\/app:***@host\/`],
     ['https://app:s3\0cret@host', 'https://app:***@host'],
   ])('loses the password of %j', (text, stored) => {
@@ -63,9 +65,7 @@ describe('An error that a worker reports', () => {
 
   it.each([
     'https://host:8443/users/a@b.c',
-    'https://host:8443?to=a@b.c',
     'https://host:8443 refused a@b.c',
-    'http://[::1]:80?to=a@b.c',
     'ssh://git@host:22',
     'jdbc:sqlserver://db:1433;databaseName=shop;user=app@server',
     'Request(url=http://host:8080,user=a@b.c)',

@@ -4,8 +4,8 @@ import {
   type FailItem,
   limits,
   shortenStack,
-  stackWithoutUrlPasswords,
-  withoutUrlPasswords,
+  stackWithoutSecrets,
+  textWithoutSecrets,
 } from '@spool/contracts';
 import type { Failure } from './locked-tasks.js';
 
@@ -30,14 +30,13 @@ export const cleanText = (text: string, bytes: number): string =>
 
 /** Hides passwords first, because a cut could separate one from the `@` by which it is recognised. */
 const errorText = (text: string, bytes: number): string =>
-  truncate(withoutUrlPasswords(storable(text)), bytes);
+  truncate(textWithoutSecrets(storable(text)), bytes);
 
 /** Cleans and truncates an error that a worker reports; no error is refused. */
 export const failureOf = ({ type, message, stack }: FailItem['error']): Failure => ({
   type: [...errorText(type ?? '', 4 * typeCharacters)].slice(0, typeCharacters).join('') || null,
   message: errorText(message, limits.errorMessageBytes),
-  stack:
-    stack === null || stack === undefined ? null : shortenStack(stackWithoutUrlPasswords(storable(stack))),
+  stack: stack === null || stack === undefined ? null : shortenStack(stackWithoutSecrets(storable(stack))),
   lapsed: false,
 });
 

@@ -1,6 +1,6 @@
 import { unescape } from 'node:querystring';
 import { Injectable } from '@nestjs/common';
-import { hiddenValue, limits, withoutUrlPasswords } from '@spool/contracts';
+import { hiddenValue, limits, textWithoutSecrets } from '@spool/contracts';
 import { AddressGuard, hostOf } from '../../outbound/address-guard.js';
 import type { PostResult } from '../../outbound/answer.js';
 import { Endpoint } from '../../outbound/endpoint.js';
@@ -22,7 +22,7 @@ export const withoutAddress = (error: string, address: string): string => {
     .filter((part) => part !== '')
     .toSorted((left, right) => right.length - left.length)
     .map((part) => part.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`));
-  return withoutUrlPasswords(error)
+  return textWithoutSecrets(error)
     .replace(/(?<=altnames):.*/s, '.')
     .replaceAll(new RegExp(String.raw`(?<!\w)(?:${secrets.join('|')})(?!\w)`, 'gi'), hiddenValue)
     .replaceAll(ipAddress, hiddenValue);

@@ -6,7 +6,7 @@ import {
   limits,
   parseHttpDate,
   parseRetryAfter,
-  withoutUrlPasswords,
+  textWithoutSecrets,
 } from '@spool/contracts';
 import type { Answer, PostResult } from '../../outbound/answer.js';
 import { parseValue } from '../../http/json-parse.js';
@@ -154,7 +154,7 @@ export const outcomeOf = (
     kind: 'failed',
     error: {
       type: `HTTP_${status}`,
-      message: withoutUrlPasswords(startOfBody(result).trim()) || `The receiver responded with ${status}.`,
+      message: textWithoutSecrets(startOfBody(result).trim()) || `The receiver responded with ${status}.`,
     },
     retryable,
     retryAfterMs: retryAfterMsOf(headers['retry-after'], endpointNowMs),

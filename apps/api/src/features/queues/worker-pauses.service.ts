@@ -4,7 +4,7 @@ import {
   limits,
   type WorkerPauseRequest,
   type WorkerPauseResult,
-  withoutUrlPasswords,
+  textWithoutSecrets,
 } from '@spool/contracts';
 import { checkToken, noOverride, overrideAt, pauseAfterWorker } from '@spool/thread-engine';
 import { type PresentedToken, refusalOf, withTokenStates } from '../../core/change/token-states.js';
@@ -53,7 +53,7 @@ export class WorkerPausesService {
   ): Promise<WorkerPauseResult | ItemRefusal> {
     // The reason is often the message of an error. Hiding a short password makes it longer.
     const reason =
-      request.reason && [...withoutUrlPasswords(request.reason)].slice(0, limits.reasonCharacters).join('');
+      request.reason && [...textWithoutSecrets(request.reason)].slice(0, limits.reasonCharacters).join('');
     // Other calls of workers are not audited, but operators must be able to see who has paused a key.
     const asked = { id, ...request, reason, audit: { ...audit, isAudited: true } };
     // A transaction runs on the primary. A plain read could go to a standby that does not have the lease yet.

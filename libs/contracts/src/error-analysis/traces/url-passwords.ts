@@ -1,5 +1,4 @@
 /** Many clients and drivers put their whole URL into the message of an error. */
-import { parseTrace } from './parse-trace.js';
 
 /**
  * Matches from `://` to the last `@` before a slash or a blank, because a password may contain `@`. No match can
@@ -17,7 +16,7 @@ const lookalike = /^:\/\/(?:[^:]*:\d{1,5}(?:[;,][a-z][\w.-]{0,40}=|\\[nr])|[A-Z]
 const endedHttpUrl = /https?:\/\/[^:]+:\d{2,5}[|>\]\u3000-\uffef]/i;
 
 /** Replaces the password of each `scheme://user:password@host` with `***`. */
-export const withoutUrlPasswords = (text: string): string =>
+export const maskUrlPasswords = (text: string): string =>
   text.replaceAll(credentials, (whole, start: string, rest: string, at: number) => {
     // An image has the form `docker://name:tag@sha256:digest`.
     if (lookalike.test(whole) || text.startsWith('sha256:', at + whole.length)) return whole;
@@ -28,14 +27,3 @@ export const withoutUrlPasswords = (text: string): string =>
     const hostLength = rest.slice(firstAt).search(endOfHost);
     return `${start}***${rest.slice(rest.lastIndexOf('@', hostLength < 0 ? Infinity : firstAt + hostLength))}`;
   });
-
-/** The same for a stack trace. Its lines of source code stay as they are, because they decide the error group. */
-export const stackWithoutUrlPasswords = (stack: string): string => {
-  if (stack.search(credentials) < 0) return stack;
-  const frames = parseTrace(stack).errors.flatMap((error) => error.frames);
-  const sourceLines = new Set(frames.flatMap(({ source, lines }) => (source === '' ? [] : lines.slice(1))));
-  return stack
-    .split('\n')
-    .map((text, line) => (sourceLines.has(line) ? text : withoutUrlPasswords(text)))
-    .join('\n');
-};

@@ -1,0 +1,57 @@
+import { describe, expect, it } from '@jest/globals';
+import { stackWithoutSecrets, textWithoutSecrets } from './error-secrets.js';
+
+describe('The text of an error', () => {
+  it.each([
+    ['401 for url: https://h/x?key=S3&ids%5B%5D=1', '401 for url: https://h/x?key=***&ids%5B%5D=***'],
+    [
+      "error for url 'https://h/x?key=S'3&b=(1),2;c=3'\nFor more",
+      "error for url 'https://h/x?key=***&b=***'\nFor more",
+    ],
+    ['exceeded with url: /x?key=S3 (Caused by X)', 'exceeded with url: /x?key=*** (Caused by X)'],
+    ['Get "https://h?key=S3": EOF', 'Get "https://h?key=***": EOF'],
+    [
+      'to [GET] [https://h?key=S3]: no (https://h?a=(b)).',
+      'to [GET] [https://h?key=***]: no (https://h?a=***).',
+    ],
+    ['at index 9: https://h?q=a b&key=S3', 'at index 9: https://h?q=*** b&key=***'],
+    [
+      String.raw`{"u":"https:\/\/h?a=x\/y\u0026key=S3\n"}`,
+      String.raw`{"u":"https:\/\/h?a=***\u0026key=***\n"}`,
+    ],
+    ['<a>/x?a=1&amp;key=S3</a>', '<a>/x?a=***&amp;key=***</a>'],
+    ['jdbc:mysql://app:pw@db/x?password=S3', 'jdbc:mysql://app:***@db/x?password=***'],
+    ['请求https://h?key=S3，失败', '请求https://h?key=***，失败'],
+    ['    at run (file:///a.mjs?t=17:10:5)', '    at run (file:///a.mjs?t=***:10:5)'],
+    ["[SQL: x]\n[parameters: [(1, 'a]\\nb')]]\n(Background", '[SQL: x]\n[parameters: ***]\n(Background'],
+    ['Failed query: insert\nparams: 1,Ann\nMain St', 'Failed query: insert\nparams: ***'],
+    [
+      'Failed query: x\nparams: a\nb\n    at run (a.js:1:2)',
+      'Failed query: x\nparams: ***\n    at run (a.js:1:2)',
+    ],
+    ['Failing row contains (1, Lee (Jr)., null).\nHINT: x', 'Failing row contains (***).\nHINT: x'],
+    ['Failing row contains (1, Main St\nParis, null).\nHINT: x', 'Failing row contains (***).\nHINT: x'],
+    ['Failing row contains (1, cut off', 'Failing row contains (***).'],
+  ])('loses the values of %j', (text, masked) => {
+    expect(textWithoutSecrets(text)).toBe(masked);
+    expect(textWithoutSecrets(masked)).toBe(masked);
+  });
+
+  it.each([
+    'Is x = 1? Then a & b = 2.',
+    'UPDATE t SET a=?, b=? WHERE id=?',
+    'Invalid call\nparams: must be an object',
+    'Key (email)=(ann@example.com) already exists.',
+  ])('stays as it is in %j', (text) => expect(textWithoutSecrets(text)).toBe(text));
+});
+
+it('A stack trace loses values of several lines, and keeps its source code', () => {
+  const traceOf = (key: string, row: string) =>
+    [
+      'Traceback (most recent call last):',
+      '  File "/app/sync.py", line 3, in run',
+      '    get(f"https://h?key={key}")',
+      `ValueError: https://h?key=${key} Failing row contains (${row}).`,
+    ].join('\n');
+  expect(stackWithoutSecrets(traceOf('S3', '1, a\nb'))).toBe(traceOf('***', '***'));
+});
