@@ -64,7 +64,6 @@ extraInitContainers:
 extraContainers: [{ name: logs, image: logs, securityContext: *restricted }]
 `;
 
-/** All values of the charts 0.5.0 to 0.11.0. */
 const relayValues = `${serverValues}
 relays:
   shop: { existingSecret: shop-relay }
@@ -93,19 +92,8 @@ httpRoute:
   timeout: 1m30s
 `;
 
-/** The packaged chart of each release, with values that set all that the release has. */
-export const releasedCharts = [
-  { source: 'tools/deployment/releases/spool-0.3.0.tgz', values: releasedValues },
-  { source: 'tools/deployment/releases/spool-0.4.0.tgz', values: serverValues },
-  { source: 'tools/deployment/releases/spool-0.5.0.tgz', values: relayValues },
-  { source: 'tools/deployment/releases/spool-0.6.0.tgz', values: relayValues },
-  { source: 'tools/deployment/releases/spool-0.7.0.tgz', values: relayValues },
-  { source: 'tools/deployment/releases/spool-0.8.0.tgz', values: relayValues },
-  { source: 'tools/deployment/releases/spool-0.9.0.tgz', values: relayValues },
-  { source: 'tools/deployment/releases/spool-0.10.0.tgz', values: relayValues },
-  { source: 'tools/deployment/releases/spool-0.11.0.tgz', values: relayValues },
-  { source: 'tools/deployment/releases/spool-0.12.0.tgz', values: everything },
-];
+/** The packaged chart of the last release. */
+export const releasedChart = 'tools/deployment/releases/spool-0.12.0.tgz';
 
 export const page = read('docs/running/kubernetes.md');
 

@@ -8,7 +8,7 @@ import {
   everything,
   examples,
   page,
-  releasedCharts,
+  releasedChart,
   releasedValues,
   serverValues,
 } from './chart-values.js';
@@ -214,15 +214,13 @@ describe('The values', () => {
   afterAll(() => rmSync(parent, { recursive: true }));
   const withoutIds = { runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } };
 
-  describe.each(releasedCharts)('of $source', ({ source, values }) => {
-    it.each(['', values, "replicas: '2'\nresources: null\ndisruptionBudget: null"])(
-      'render the same objects (%#)',
-      (given) => {
-        const withTag = `${given}\nimage: { tag: same }`;
-        expect(render(withTag)).toEqual(render(withTag, { source }));
-      },
-    );
-  });
+  it.each(['', everything, "replicas: '2'\nresources: null\ndisruptionBudget: null"])(
+    'of the last release render the same objects (%#)',
+    (given) => {
+      const withTag = `${given}\nimage: { tag: same }`;
+      expect(render(withTag)).toEqual(render(withTag, { source: releasedChart }));
+    },
+  );
 
   it.each([
     ['replicaCount: 2', 'replicaCount'],

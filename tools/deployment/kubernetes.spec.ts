@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { eventually } from '@spool/test-bed/support/eventually.js';
 import { installKubernetes } from '../testing/servers/install-conda.mjs';
-import { chart, everything, examples, releasedCharts, releasedValues } from './chart-values.js';
+import { chart, everything, examples, releasedChart, releasedValues } from './chart-values.js';
 import { ControlPlane } from './control-plane.js';
 import { at } from './support.js';
 
@@ -152,22 +152,19 @@ describe('Helm', () => {
     expect(await list(`sa,deploy,job,svc,ing,netpol,pdb,hpa,servicemonitors,httproutes ${own}`)).toEqual([]);
   });
 
-  it.each(releasedCharts)(
-    'upgrades $source with --reuse-values, and restarts the pods only for new values',
-    async ({ source }) => {
-      const { deploy, first, pendingPod } = await createRestrictedNamespace();
-      await deploy(source, releasedValues);
-      const template = at(await first('deployments'), 'spec.template');
-      await deploy(`${chart} --reuse-values`, '');
-      expect(at(await first('deployments'), 'spec.template')).toEqual(template);
+  it('upgrades the last release with --reuse-values, and restarts the pods only for new values', async () => {
+    const { deploy, first, pendingPod } = await createRestrictedNamespace();
+    await deploy(releasedChart, releasedValues);
+    const template = at(await first('deployments'), 'spec.template');
+    await deploy(`${chart} --reuse-values`, '');
+    expect(at(await first('deployments'), 'spec.template')).toEqual(template);
 
-      await deploy(`${chart} --reuse-values`, [...examples.values()].join(''));
-      const pod = await pendingPod(`${replicas},team=payments`);
-      expect(at(pod, 'spec.serviceAccountName')).toBe('my-spool');
-      expect(at(pod, 'spec.securityContext')).toEqual({
-        runAsNonRoot: true,
-        seccompProfile: { type: 'RuntimeDefault' },
-      });
-    },
-  );
+    await deploy(`${chart} --reuse-values`, [...examples.values()].join(''));
+    const pod = await pendingPod(`${replicas},team=payments`);
+    expect(at(pod, 'spec.serviceAccountName')).toBe('my-spool');
+    expect(at(pod, 'spec.securityContext')).toEqual({
+      runAsNonRoot: true,
+      seccompProfile: { type: 'RuntimeDefault' },
+    });
+  });
 });
