@@ -66,7 +66,7 @@ describe('the audit log', () => {
 
   it('says who removed a limit, and is filtered by the actor and the target as a row shows them', async () => {
     await stage.client.queues.put('limited', { limits: { maxInProgress: 50 } });
-    await stage.client.queues.put('limited', {});
+    await stage.client.queues.put('limited', { limits: {} });
     const page = await stage.open('/audit');
     const row = entries(page).filter({ hasText: 'limits.maxInProgress: 50, removed' });
     const actor = await row.getByText(/^key /).innerText();

@@ -271,6 +271,8 @@ describe('The command line: queues, tasks and threads', () => {
       maxAttempts: 3,
       backoff: { factor: 3, jitter: 0.5 },
     });
+    await cli.json('queues', 'create', 'reset', '--max-attempts', '3');
+    expect(await cli.json('queues', 'create', 'reset', '--replace')).toMatchObject({ maxAttempts: 5 });
     expect(await cli.run(['queues', 'set', 'made', '--max-attempts', '0'])).toMatchObject({
       code: 1,
       stderr: expect.stringMatching(/\/maxAttempts: .*\n.*\(validation_failed, request /),

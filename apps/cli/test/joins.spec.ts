@@ -19,7 +19,7 @@ const printed = async (...given: string[]) => (await cli.run(given)).stdout;
 describe('The command line: joins', () => {
   it('enqueues a join, lists its dead task, and shows the final task after the restart', async () => {
     const queue = await tasks.makeQueue({ maxAttempts: 1 });
-    const { ids, join } = await enqueueJoin(queue, '1', '2', '--join-name', 'March <b>', '--wait-for-dead');
+    const { ids, join } = await enqueueJoin(queue, '1', '2', '--join-name', 'March <b>');
     const held = await tasks.dequeue(queue, { max: 2 });
     expect(idsOf(held)).toEqual(ids);
     await tasks.complete(held.slice(0, 1));

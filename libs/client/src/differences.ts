@@ -14,14 +14,30 @@ const textOf = (pointer: string, value: unknown): string => {
   if (pointer === '/task/payload') return serialize({ payload: value }).text;
   if (pointer === '/specs') return JSON.stringify(withDefaults(value));
   if (/^\/\w+At$/.test(pointer) && typeof value === 'string') return String(Date.parse(value));
-  // Treat an empty list like a missing value, because Spool's responses leave out empty lists.
-  return JSON.stringify(Array.isArray(value) && value.length === 0 ? null : (value ?? null));
+  // Spool's responses leave out empty lists, and some settings that are false.
+  return JSON.stringify(
+    value === false || (Array.isArray(value) && value.length === 0) ? null : (value ?? null),
+  );
 };
+
+/** Naming one of these settings turns another setting off, unless that is named too. */
+const turnedOffBy: Readonly<Record<string, string>> = {
+  deadMs: 'keepDead',
+  catchUp: 'catchUpBeyondWindow',
+  catchUpWindowMs: 'catchUpBeyondWindow',
+};
+
+const withImplied = (wanted: Record<string, unknown>): Record<string, unknown> => ({
+  ...Object.fromEntries(
+    Object.entries(turnedOffBy).flatMap(([name, off]) => (name in wanted ? [[off, false]] : [])),
+  ),
+  ...wanted,
+});
 
 const differencesAt = (pointer: string, wanted: unknown, stored: unknown): string[] => {
   if (pointer === '/task/payload' || Array.isArray(wanted) || !isRecord(wanted) || !isRecord(stored))
     return textOf(pointer, wanted) === textOf(pointer, stored) ? [] : [pointer];
-  return Object.entries(wanted).flatMap(([name, member]) =>
+  return Object.entries(withImplied(wanted)).flatMap(([name, member]) =>
     differencesAt(`${pointer}/${name}`, member, stored[name]),
   );
 };

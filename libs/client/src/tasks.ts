@@ -54,7 +54,7 @@ export interface NewJoin<Final = FinalTask> {
   readonly name?: string | undefined;
   /** The task to enqueue when all tasks of the join have ended. */
   readonly task: Final;
-  /** Keeps the join open while one of its tasks is in the dead letter queue. The default is false. */
+  /** Keeps the join open while one of its tasks is in the dead letter queue. The default is true. */
   readonly waitForDead?: boolean | undefined;
 }
 

@@ -115,7 +115,8 @@ describe('Expiry in memory', () => {
       dequeue: { workerId: 'w' },
     });
     expect([tasks, outcomes()]).toEqual([[], ['COMPLETED', 'EXPIRED', 'ENQUEUED']]);
-    await memory.client.threads.release('ann');
+    await expect(memory.client.threads.release('ann')).rejects.toMatchObject({ code: 'conflict' });
+    await memory.client.threads.resolve('ann', { action: 'skip' });
     expect(outcomes()).toEqual(['COMPLETED', 'EXPIRED', 'EXPIRED']);
   });
 

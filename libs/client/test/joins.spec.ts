@@ -69,7 +69,7 @@ describe('A join in memory', () => {
   });
 
   it('counts dead and deleted tasks, and never opens again', async () => {
-    const { id, ids } = await open(['wrong', 'fine', 'deleted']);
+    const { id, ids } = await open(['wrong', 'fine', 'deleted'], { waitForDead: false });
     await memory.client.tasks.delete(ids[2] ?? '');
     await work(failWrong);
     await memory.client.deadTasks.restart({ ids: ids.slice(0, 1), payload: 'mended' });
@@ -80,7 +80,7 @@ describe('A join in memory', () => {
   });
 
   it('waits for dead tasks beyond their retention, until they are mended or deleted', async () => {
-    const { ids } = await open(['wrong', 'wrong', 'fine'], { waitForDead: true });
+    const { ids } = await open(['wrong', 'wrong', 'fine']);
     await work(failWrong);
     memory.advance(400 * 86_400_000);
     await memory.client.deadTasks.restart({ ids: ids.slice(0, 1), payload: 'mended' });
@@ -102,7 +102,7 @@ describe('A join in memory', () => {
   );
 
   it('closes when its last lease lapses, and counts the delay of its final task from then', async () => {
-    await open([1], { task: { ...summary, delayMs: 5_000 } });
+    await open([1], { task: { ...summary, delayMs: 5_000 }, waitForDead: false });
     const [task] = (await memory.client.tasks.dequeue('invoices', { workerId: 'crashing' })).tasks;
     memory.advance(60_000);
     expect(Date.parse(memory.tasks('mail')[0]?.scheduledAt ?? '')).toBe(

@@ -77,6 +77,7 @@ describe('A restart in memory', () => {
     });
     const { join } = await memory.client.tasks.enqueueJoin('parked', [{ payload: 1 }], {
       task: { queue: 'orders', payload: 2 },
+      waitForDead: false,
     });
     await failNext('parked');
     await failNext();

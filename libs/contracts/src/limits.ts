@@ -13,6 +13,8 @@ export const limits = {
   numberCharacters: 1_000,
   /** The capacity of the column. */
   resultBytes: 64 * 1024 - 1,
+  /** The items of one list that an edit can change while the list has placeholders of redacted values. */
+  editedRedactedItems: 200,
   /** The reason why a completed task has no result. */
   resultErrorBytes: 1_000,
   progressBytes: 8 * 1024,

@@ -191,8 +191,10 @@ export const newJoin = z.strictObject({
   waitForDead: orDefault(
     z
       .boolean()
-      .describe('With true, the final task also waits while a task of the join is in the dead letter queue.'),
-    false,
+      .describe(
+        'With true, the final task also waits while a task of the join is in the dead letter queue. With false, a dead task counts as ended.',
+      ),
+    true,
   ),
 });
 export type NewJoin = z.output<typeof newJoin>;

@@ -13,7 +13,12 @@ export const mergeQueuePatch = (current: QueueConfiguration, patch: QueuePatch):
     ...Object.fromEntries(merged),
     backoff: { ...current.backoff, ...backoff },
     deadLetter: mergeDeadLetter(current.deadLetter, deadLetter),
-    retention: { ...current.retention, ...retention },
+    // As in a new queue, a `deadMs` also applies to dead tasks, unless `keepDead` comes with it.
+    retention: {
+      ...current.retention,
+      ...(retention?.['deadMs'] !== undefined && { keepDead: false }),
+      ...retention,
+    },
     limits: mergeMembers(current.limits, limitsPatch) ?? {},
     push: push === undefined ? current.push : mergePush(current.push, push),
   };

@@ -18,7 +18,7 @@ describe('A queue’s configuration', () => {
       keepaliveTimeoutMs: 30_000,
       maxRunMs: 0,
       deadLetter: { mode: 'retain' },
-      retention: { completedMs: dayMs, deadMs: 30 * dayMs },
+      retention: { completedMs: dayMs, deadMs: 30 * dayMs, keepDead: true },
       dedupWindowMs: 600_000,
       ordering: 'scheduled',
       retryOrder: 'compete',

@@ -57,17 +57,49 @@ const deadLetter = z
     message: 'You can set "queue" only with the mode "forward".',
   });
 
-const retention = z.strictObject({
-  completedMs: wholeNumber(0, limits.retentionMs)
-    .default(86_400_000)
-    .describe('How long Spool keeps a completed task. With 0, Spool does not keep completed tasks.'),
-  deadMs: wholeNumber(0, limits.retentionMs)
-    .default(30 * 86_400_000)
-    .describe('How long Spool keeps a dead task. With 0, Spool does not keep dead tasks.'),
-  cancelledMs: wholeNumber(0, limits.retentionMs)
-    .optional()
-    .describe('How long Spool keeps a cancelled task. By default, Spool keeps it as long as a dead task.'),
-});
+const defaultDeadMs = 30 * 86_400_000;
+
+const retentionMs = wholeNumber(0, limits.retentionMs);
+
+/** How long a queue keeps the tasks that have ended. */
+export type Retention = {
+  completedMs: number;
+  deadMs: number;
+  /** Present only if it is true. */
+  keepDead?: boolean | undefined;
+  cancelledMs?: number | undefined;
+};
+
+const retention = z
+  .strictObject({
+    completedMs: retentionMs
+      .default(86_400_000)
+      .describe('How long Spool keeps a completed task. With 0, Spool does not keep completed tasks.'),
+    deadMs: retentionMs
+      .optional()
+      .describe(
+        'How long Spool keeps a restarted or forwarded task, and without `keepDead` also a dead task. The default is 30 days. With 0, Spool does not keep these tasks. A dead task that holds its thread always stays.',
+      ),
+    keepDead: z
+      .boolean()
+      .optional()
+      .describe(
+        'With true, a dead task stays until somebody restarts or deletes it. The default is true, unless you set `deadMs`.',
+      ),
+    cancelledMs: retentionMs
+      .optional()
+      .describe('How long Spool keeps a cancelled task. The default is `deadMs`.'),
+  })
+  .transform(({ completedMs, deadMs, keepDead = deadMs === undefined, ...others }): Retention => ({
+    completedMs,
+    deadMs: deadMs ?? defaultDeadMs,
+    ...(keepDead && { keepDead }),
+    ...others,
+  }));
+
+/** How long a queue keeps a dead task that holds no thread. */
+export const deadRetentionMsOf = ({ keepDead, deadMs }: Retention): number =>
+  keepDead === true ? Infinity : deadMs;
 
 const limit = z.strictObject({
   maxInProgress: wholeNumber(1, limits.maxInProgress)
@@ -250,6 +282,14 @@ export const queueConfiguration = z.strictObject({
 });
 export type QueueConfiguration = z.output<typeof queueConfiguration>;
 
+/** Settings as a request. It leaves out `deadMs` and `keepDead` if both have their defaults, which depend on each other. */
+export const withShortRetention = <Settings extends { readonly retention: Retention }>(
+  settings: Settings,
+): Omit<Settings, 'retention'> & { retention: Partial<Retention> } => {
+  const { deadMs, keepDead, ...others } = settings.retention;
+  return keepDead === true && deadMs === defaultDeadMs ? { ...settings, retention: others } : settings;
+};
+
 /** A partial configuration. It is merged with the current one (RFC 7396), and the result is validated as a whole. */
 export const queuePatch = z
   .strictObject({
@@ -276,6 +316,7 @@ export type QueueCounts = z.infer<typeof queueCounts>;
 export const queue = z.object({
   name: queueName,
   ...withOptionalNewSettings(queueConfiguration.shape),
+  retention: retention.in.required({ deadMs: true }).prefault({ deadMs: defaultDeadMs }),
   push: queuePush.nullable().default(null),
   paused: z.boolean(),
   pauseReason: z.string().nullable(),

@@ -97,8 +97,10 @@ export type CatchUp = z.infer<typeof catchUp>;
 /** Why a schedule is paused. */
 const pauseNote = z.string().max(limits.noteCharacters);
 
-/** A schedule's configuration. */
-export const scheduleConfiguration = z
+const catchUpDefaults = { catchUp: 'all', catchUpWindowMs: 3_600_000 } as const;
+
+/** The members of a schedule's configuration. {@link scheduleConfiguration} adds the defaults that depend on each other. */
+export const scheduleSettings = z
   .strictObject({
     queue: queueName,
     task: scheduledTask,
@@ -106,20 +108,78 @@ export const scheduleConfiguration = z
     ...scheduleWindow,
     jitterMs: wholeNumber(0, limits.jitterMs).default(0),
     overlap: overlap.default('skip'),
-    catchUp: catchUp.default('all'),
-    catchUpWindowMs: wholeNumber(limits.minCatchUpWindowMs, limits.catchUpWindowMs).default(3_600_000),
+    catchUp: catchUp
+      .optional()
+      .describe('Which missed times within the window run late. The default is `all`.'),
+    catchUpWindowMs: wholeNumber(limits.minCatchUpWindowMs, limits.catchUpWindowMs)
+      .optional()
+      .describe('How old a missed time may be. The default is one hour.'),
+    catchUpBeyondWindow: z
+      .boolean()
+      .optional()
+      .describe(
+        'With true, the latest missed time runs however late, if no missed time lies within the window. The default is true, unless you set `catchUp` or `catchUpWindowMs`.',
+      ),
     /** Without these the schedule stays paused, or not, as it is. */
     paused: z.boolean().optional(),
     note: pauseNote.nullable().optional(),
   })
   .refine(isWindow, windowIssue);
+
+/** The settings of a schedule for the times that it has missed. */
+export interface CatchUpSettings {
+  catchUp: CatchUp;
+  catchUpWindowMs: number;
+  /** Present only if it is true. */
+  catchUpBeyondWindow?: boolean | undefined;
+}
+
+type GivenCatchUp = { [Name in keyof CatchUpSettings]?: CatchUpSettings[Name] | undefined };
+
+/** Fills in the defaults of catching up. */
+export const catchUpOf = (given: GivenCatchUp): CatchUpSettings => ({
+  catchUp: given.catchUp ?? catchUpDefaults.catchUp,
+  catchUpWindowMs: given.catchUpWindowMs ?? catchUpDefaults.catchUpWindowMs,
+  ...((given.catchUpBeyondWindow ?? (given.catchUp ?? given.catchUpWindowMs) === undefined) && {
+    catchUpBeyondWindow: true,
+  }),
+});
+
+/** Settings as a request. It leaves out those of catching up if all have their defaults, which depend on each other. */
+export const withShortCatchUp = <Settings extends GivenCatchUp>(
+  settings: Settings,
+): Omit<Settings, keyof CatchUpSettings> & GivenCatchUp => {
+  const { catchUp: _which, catchUpWindowMs: _window, catchUpBeyondWindow: _beyond, ...others } = settings;
+  const full = catchUpOf(settings);
+  return JSON.stringify(full) === JSON.stringify(catchUpOf({})) ? others : { ...others, ...full };
+};
+
+/** A schedule's configuration. */
+export const scheduleConfiguration = scheduleSettings.transform((given) => {
+  const { catchUpBeyondWindow: _beyond, ...others } = given;
+  return { ...others, ...catchUpOf(given) };
+});
 export type ScheduleConfiguration = z.output<typeof scheduleConfiguration>;
 /** A configuration as callers write it. */
 export type ScheduleConfigurationInput = z.input<typeof scheduleConfiguration>;
 
 /** A partial configuration. It is merged with the current one (RFC 7396), and the result is validated as a whole. */
-export const schedulePatch = z.strictObject(patchShapeOf(scheduleConfiguration.shape)).partial();
+export const schedulePatch = z.strictObject(patchShapeOf(scheduleSettings.shape)).partial();
 export type SchedulePatch = z.output<typeof schedulePatch>;
+
+/**
+ * Merges a patch into the settings of a schedule. As in a new schedule, a `catchUp` or a window ends the catching up
+ * beyond the window, unless `catchUpBeyondWindow` comes with it. The result is not validated.
+ */
+export const mergeSchedulePatch = (
+  current: { readonly task: object },
+  { task, ...others }: SchedulePatch,
+): unknown => ({
+  ...current,
+  ...((others.catchUp ?? others.catchUpWindowMs) !== undefined && { catchUpBeyondWindow: false }),
+  ...others,
+  task: { ...current.task, ...task },
+});
 
 /** The result of one time of a schedule (R16 to R18). */
 export const runOutcome = z.enum(['enqueued', 'buffered', 'skipped', 'missed']);
@@ -166,6 +226,7 @@ export const schedule = z.object({
   overlap,
   catchUp,
   catchUpWindowMs: z.int(),
+  catchUpBeyondWindow: z.boolean().optional(),
   paused: z.boolean(),
   note: z.string().nullable(),
   version: z.int(),

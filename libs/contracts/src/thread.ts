@@ -280,6 +280,8 @@ export const threadHoldRoutes = {
     ...operates,
     action: 'thread.release',
     summary: 'End the hold of a thread',
+    description:
+      'If a dead task holds the thread, Spool responds with `conflict`. Resolve that hold instead.',
     params: threadParams,
     body: threadReleaseRequest.default({}),
   }),

@@ -7,13 +7,7 @@ import {
   type OnModuleInit,
 } from '@nestjs/common';
 import { ModuleRef, ModulesContainer } from '@nestjs/core';
-import {
-  SpoolClient,
-  SpoolProblem,
-  SpoolTimeoutError,
-  type CallOptions,
-  type Declarations,
-} from '@spool/client';
+import { SpoolClient, SpoolProblem, SpoolTimeoutError } from '@spool/client';
 import { afterBootstrap } from './bootstrap.js';
 import { loggerOf } from './logger.js';
 import { optionsToken, type SpoolModuleOptions } from './module-options.js';
@@ -21,6 +15,12 @@ import { optionsToken, type SpoolModuleOptions } from './module-options.js';
 /** How long an outage of Spool holds up the application's start. */
 const startWaitMs = 5_000;
 const retryDelayMs = 1_000;
+
+/** The client for declarations. A change goes to Nest's log, unless the module has a `logger`. */
+export const declaringClient = (client: SpoolClient, options: SpoolModuleOptions): SpoolClient =>
+  client.child({
+    logger: ('logger' in options ? options.logger : undefined) ?? loggerOf('SpoolDeclarations'),
+  });
 
 /** Applies the option `declare` at the start. If Spool is down, the application starts, and this keeps trying. */
 @Injectable()
@@ -46,12 +46,6 @@ export class SpoolDeclarations implements OnModuleInit, OnApplicationBootstrap, 
   whenApplied(act: () => void): void {
     if (this.#problem === null) act();
     else this.#waiting.push(act);
-  }
-
-  /** Applies declarations. A change goes to Nest's log, unless the module has a `logger`. */
-  declare(declarations: Declarations, options?: CallOptions): Promise<void> {
-    const logger = ('logger' in this.options ? this.options.logger : undefined) ?? this.#logger;
-    return this.client.child({ logger }).declare(declarations, options);
   }
 
   async onModuleInit(): Promise<void> {
@@ -80,7 +74,11 @@ export class SpoolDeclarations implements OnModuleInit, OnApplicationBootstrap, 
 
   async #apply(limit: { readonly timeoutMs?: number } = {}): Promise<void> {
     const { declare } = this.options;
-    if (declare !== undefined) await this.declare(declare, { ...limit, signal: this.#stopping.signal });
+    if (declare !== undefined)
+      await declaringClient(this.client, this.options).declare(declare, {
+        ...limit,
+        signal: this.#stopping.signal,
+      });
   }
 
   async #retry(): Promise<void> {

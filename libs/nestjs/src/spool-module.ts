@@ -1,7 +1,7 @@
 import { Module, type DynamicModule, type Provider } from '@nestjs/common';
 import { DiscoveryModule } from '@nestjs/core';
 import { defineJobs, SpoolClient, type Queues } from '@spool/client';
-import { SpoolDeclarations } from './declarations.js';
+import { declaringClient, SpoolDeclarations } from './declarations.js';
 import { getQueueToken } from './decorators.js';
 import { SpoolHealthIndicator } from './health-indicator.js';
 import { ConfigurableModule, optionsToken, type SpoolModuleOptions } from './module-options.js';
@@ -24,9 +24,10 @@ const anyJobs = defineJobs({}, { validate: 'none' });
 
 const queueProvider = ({ name, jobs = anyJobs, configuration }: QueueRegistration): Provider => ({
   provide: getQueueToken(name),
-  inject: [SpoolClient, SpoolDeclarations],
-  useFactory: async (client: SpoolClient, declarations: SpoolDeclarations) => {
-    if (configuration !== undefined) await declarations.declare({ queues: { [name]: configuration } });
+  inject: [SpoolClient, optionsToken],
+  useFactory: async (client: SpoolClient, options: SpoolModuleOptions) => {
+    if (configuration !== undefined)
+      await declaringClient(client, options).declare({ queues: { [name]: configuration } });
     return jobs.queue(client, name);
   },
 });
@@ -59,7 +60,7 @@ class SpoolQueuesModule {}
     SpoolRelay,
     SpoolHealthIndicator,
   ],
-  exports: [SpoolClient, SpoolOutbox, SpoolWorkers, SpoolDeclarations, SpoolHealthIndicator],
+  exports: [SpoolClient, SpoolOutbox, SpoolWorkers, SpoolHealthIndicator, optionsToken],
 })
 export class SpoolModule extends ConfigurableModule {
   /**

@@ -1,7 +1,7 @@
 import { arrive } from './changes.js';
 import type { Failure } from './commands.js';
 import { blocksThread, holdAfterDeath } from './holds.js';
-import { type Backoff, type Installation, queueNamed, type Task } from './installation.js';
+import { type Backoff, holdsThread, type Installation, queueNamed, type Task } from './installation.js';
 
 /** The delay after a failed attempt, without jitter: at most `maxMs`, never negative. */
 export function backoffMs(backoff: Backoff, attempt: number): number {
@@ -15,7 +15,7 @@ export function retryDelayMs(installation: Installation, task: Task): number {
   return backoffMs(task.backoff ?? queueNamed(installation, task.queue).backoff, task.attempt);
 }
 
-/** R6: routes a dead task by its queue's dead-letter policy. Without a retention it is gone at once. */
+/** R6: routes a dead task by its queue's dead-letter policy. Without a retention it is gone at once, unless it holds its thread. */
 export function die(installation: Installation, task: Task, nowMs: number): void {
   const { deadLetter: policy, retention } = queueNamed(installation, task.queue);
   task.countsAs = 'dead';
@@ -24,7 +24,7 @@ export function die(installation: Installation, task: Task, nowMs: number): void
   holdAfterDeath(installation, task);
   switch (policy.mode) {
     case 'retain':
-      task.state = retention.deadMs === 0 ? 'DISCARDED' : 'DEAD';
+      task.state = retention.deadMs === 0 && !holdsThread(installation, task) ? 'DISCARDED' : 'DEAD';
       return;
     case 'discard':
       task.state = 'DISCARDED';

@@ -17,9 +17,19 @@ export function holdAfterDeath(installation: Installation, { id, thread, queue }
   installation.holds = [...installation.holds, { thread, deadId: id }];
 }
 
-/** R22: holds or releases a thread, with or without members. The hold of a death is not replaced. */
+/** R23: resolves the hold of a death with `skip`, so that the thread goes on and the dead task stays. */
+export function skipDeath(installation: Installation, thread: string, nowMs: number): void {
+  applyChange(installation, nowMs, () => endHold(installation, thread));
+}
+
+export function isHeldByDeath({ holds }: Installation, thread: string): boolean {
+  return holds.some((hold) => hold.thread === thread && hold.deadId !== null);
+}
+
+/** R22: holds or releases a thread, with or without members. The hold of a death is neither replaced nor released. */
 export function setHeld(installation: Installation, thread: string, isHeld: boolean, nowMs: number): void {
   applyChange(installation, nowMs, () => {
+    if (isHeldByDeath(installation, thread)) return;
     if (!isHeld) endHold(installation, thread);
     else if (installation.holds.every((hold) => hold.thread !== thread))
       installation.holds = [...installation.holds, { thread, deadId: null }];

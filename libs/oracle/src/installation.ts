@@ -241,11 +241,17 @@ export function openJoinOf(installation: Installation, { joinId }: Task): Join |
   return installation.joins.find(({ id, state }) => id === joinId && state === 'open');
 }
 
-/** The time at which the retention of a task ends; null while it has not ended, is gone, or is awaited (J3). */
+/** R23: whether the death of a task holds its thread. */
+export function holdsThread({ holds }: Installation, { id }: Task): boolean {
+  return holds.some(({ deadId }) => deadId === id);
+}
+
+/** The time at which the retention of a task ends; null while it has not ended, is gone, is awaited (J3), or holds its thread. */
 export function retentionEndMs(installation: Installation, task: Task): number | null {
   const { completedMs, deadMs } = queueNamed(installation, task.queue).retention;
   if (task.retainedFromMs === null || task.state === 'DELETED' || task.state === 'DISCARDED') return null;
   if (task.state === 'DEAD' && openJoinOf(installation, task)?.waitsForDead === true) return null;
+  if (task.state === 'DEAD' && holdsThread(installation, task)) return null;
   return task.retainedFromMs + (task.state === 'COMPLETED' ? completedMs : deadMs);
 }
 

@@ -7,7 +7,7 @@ export const everyQueueSetting = {
   keepaliveTimeoutMs: 45_000,
   maxRunMs: 120_000,
   deadLetter: { mode: 'forward', queue: 'parked' },
-  retention: { completedMs: 60_000, deadMs: 120_000, cancelledMs: 180_000 },
+  retention: { completedMs: 60_000, deadMs: 120_000, keepDead: true, cancelledMs: 180_000 },
   dedupWindowMs: 5_000,
   ordering: 'fair',
   retryOrder: 'block',
@@ -61,6 +61,7 @@ export const everyScheduleSetting = {
   overlap: 'queue',
   catchUp: 'latest',
   catchUpWindowMs: 7_200_000,
+  catchUpBeyondWindow: true,
   paused: true,
   note: 'Has every setting',
 } as const;

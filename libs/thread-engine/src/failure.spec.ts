@@ -40,7 +40,14 @@ describe('A dead task', () => {
     ['discard', 1, false, 'discard'],
   ] as const)('under %s, with a retention of %d ms and a target queue (%p), has the route %s', (...given) => {
     const [mode, retentionMs, hasTarget, route] = given;
-    expect(decideDeadRoute({ mode, retentionMs, hasTarget })).toBe(route);
+    expect(decideDeadRoute({ mode, retentionMs, hasTarget, holdsThread: false })).toBe(route);
+  });
+
+  it.each([
+    ['retain', 'retain'],
+    ['discard', 'discard'],
+  ] as const)('that holds its thread has, under %s without a retention, the route %s', (mode, route) => {
+    expect(decideDeadRoute({ mode, retentionMs: 0, hasTarget: false, holdsThread: true })).toBe(route);
   });
 
   it('is eligible at once where it is forwarded to, with the attempts of that queue', () => {

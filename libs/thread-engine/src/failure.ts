@@ -50,6 +50,8 @@ export interface DeadLetterPolicy {
   readonly retentionMs: number;
   /** Whether the queue that the policy forwards to exists. */
   readonly hasTarget: boolean;
+  /** Whether the death holds the task's thread (R23). */
+  readonly holdsThread: boolean;
 }
 
 /** Where a dead task goes: into the DLQ, into another queue, or nowhere (R6). */
@@ -58,14 +60,19 @@ export type DeadRoute = DeadLetterPolicy['mode'];
 /**
  * Decides where a dead task goes under its queue's policy (R6). With a retention of 0, `retain` discards the task. If
  * the target queue of `forward` is missing, the task is retained whatever the retention, because it has nowhere else to
- * go (R13).
+ * go (R13). A task that holds its thread is retained too, because an operator must decide about it.
  */
-export const decideDeadRoute = ({ mode, retentionMs, hasTarget }: DeadLetterPolicy): DeadRoute => {
+export const decideDeadRoute = ({
+  mode,
+  retentionMs,
+  hasTarget,
+  holdsThread,
+}: DeadLetterPolicy): DeadRoute => {
   switch (mode) {
     case 'forward':
       return hasTarget ? 'forward' : 'retain';
     case 'retain':
-      return retentionMs === 0 ? 'discard' : 'retain';
+      return retentionMs === 0 && !holdsThread ? 'discard' : 'retain';
     case 'discard':
       return 'discard';
   }

@@ -66,6 +66,37 @@ describe('The due times', () => {
     expect(runs.map(({ outcome }) => outcome)).toEqual(['missed', 'enqueued', 'enqueued', 'enqueued']);
   });
 
+  describe('beyond the window (R18)', () => {
+    const day = 24 * 60 * minute;
+    const daily = (afterMs: number) => nextMultiple(afterMs, day, 0);
+    /** Runs passes until none is due, and returns the outcomes by day. */
+    const outcomesAt = (nowMs: number, given: Partial<Recurrence> = {}, most = 100) => {
+      const recurrence = recurrenceOf({ catchUpBeyondWindow: true, ...given });
+      const outcomes: string[] = [];
+      for (let [firstAtMs, hasMore] = [day, true]; hasMore;) {
+        const due = collectDue(recurrence, daily, { firstAtMs, nowMs, most });
+        const runs = decideRuns(recurrence, { due, nowMs, live: 0, hasRun: () => false });
+        outcomes.push(...runs.map(({ dueAtMs, outcome }) => `${dueAtMs / day} ${outcome}`));
+        [firstAtMs, hasMore] = [due.nextAtMs ?? 0, due.hasMore];
+      }
+      return outcomes;
+    };
+
+    it.each([1, 100])('include the latest, which runs however late, with %d a pass', (most) => {
+      expect(outcomesAt(day + 90 * minute, {}, most)).toEqual(['1 enqueued']);
+      expect(outcomesAt(2 * day + 90 * minute, {}, most)).toEqual(['1 missed', '2 enqueued']);
+      expect(outcomesAt(401 * day - 1, {}, most)).toEqual(['1 missed', '400 enqueued']);
+    });
+
+    it('do not run if a time lies within the window', () => {
+      expect(outcomesAt(5 * day + 30 * minute)).toEqual(['1 missed', '5 enqueued']);
+    });
+
+    it.each([{ catchUpBeyondWindow: false }, { catchUp: 'none' } as const])('do not run with %j', (given) => {
+      expect(outcomesAt(day + 90 * minute, given)).toEqual(['1 missed']);
+    });
+  });
+
   it('end with the last time', () => {
     const once = (afterMs: number) => (afterMs < minute ? minute : null);
     const due = collectDue(recurrenceOf(), once, { firstAtMs: minute, nowMs: 5 * minute, most: 100 });

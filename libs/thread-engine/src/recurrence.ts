@@ -17,6 +17,8 @@ export interface Recurrence {
   readonly overlap: Overlap;
   readonly catchUp: CatchUp;
   readonly catchUpWindowMs: number;
+  /** Whether the latest missed time runs even if it is older than the window. */
+  readonly catchUpBeyondWindow?: boolean | undefined;
 }
 
 /** A run counts as punctual if it is decided within this delay (R18). */
@@ -58,9 +60,21 @@ export interface DueTimes {
   readonly hasMore: boolean;
 }
 
+/** The latest time after `afterMs` and up to `untilMs`, or null. It is found by bisection, as times are only given forwards. */
+const latestTime = (nextTime: NextTime, afterMs: number, untilMs: number): number | null => {
+  let latestMs: number | null = null;
+  for (let [lowMs, highMs] = [afterMs, untilMs]; lowMs < highMs;) {
+    const middleMs = Math.floor((lowMs + highMs) / 2);
+    const foundMs = nextTime(middleMs);
+    if (foundMs !== null && foundMs <= highMs) lowMs = latestMs = foundMs;
+    else highMs = middleMs;
+  }
+  return latestMs;
+};
+
 /**
  * Collects the due times of a schedule, oldest first. Of the times before the catch-up window, only the first is
- * included. A schedule that is a year behind therefore costs no more than any other (R18).
+ * included, and the last if that can still run. A schedule that is a year behind therefore costs no more than any other (R18).
  */
 export const collectDue = (
   recurrence: Recurrence,
@@ -73,8 +87,11 @@ export const collectDue = (
   const dueAtMs: number[] = [];
   let nextAtMs: number | null = firstAtMs;
   while (dueAtMs.length < most && isDue(nextAtMs)) {
-    dueAtMs.push(nextAtMs);
-    nextAtMs = nextTime(Math.max(nextAtMs, windowStartMs));
+    const atMs: number = nextAtMs;
+    dueAtMs.push(atMs);
+    const followingMs = nextTime(Math.max(atMs, windowStartMs));
+    const looksBack = recurrence.catchUpBeyondWindow === true && !isDue(followingMs);
+    nextAtMs = (looksBack ? latestTime(nextTime, atMs, windowStartMs) : null) ?? followingMs;
   }
   return { dueAtMs, nextAtMs, hasMore: isDue(nextAtMs) };
 };
@@ -136,9 +153,10 @@ export const decideRuns = (recurrence: Recurrence, { due, nowMs, live, hasRun }:
   return decided;
 };
 
-const isMissedAt = ({ catchUp, catchUpWindowMs }: Recurrence, lateMs: number, isNewest: boolean): boolean => {
+const isMissedAt = (recurrence: Recurrence, lateMs: number, isNewest: boolean): boolean => {
+  const { catchUp, catchUpWindowMs, catchUpBeyondWindow = false } = recurrence;
   if (lateMs <= onTimeMs) return false;
-  if (lateMs > catchUpWindowMs) return true;
+  if (lateMs > catchUpWindowMs && !(catchUpBeyondWindow && isNewest)) return true;
   switch (catchUp) {
     case 'none':
       return true;

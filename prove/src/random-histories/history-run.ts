@@ -3,7 +3,7 @@ import type { OperationTask, TaskDetail, TaskSummary } from '@spool/contracts';
 import { threadName } from '@spool/oracle/enqueue.js';
 import { tasksToExpire } from '@spool/oracle/expiry.js';
 import { firstTokenOfDead } from '@spool/oracle/first-runs.js';
-import { setHeld } from '@spool/oracle/holds.js';
+import { isHeldByDeath, setHeld, skipDeath } from '@spool/oracle/holds.js';
 import {
   headOf,
   isExpiredAt,
@@ -295,7 +295,13 @@ export class HistoryRun {
   ): Promise<readonly string[]> {
     const { model } = this.world;
     this.log.push(`${name}: ${threadId} of ${queue}`);
-    setHeld(model, threadName(model, queue, threadId) ?? '', isHeld, Math.floor(nowMs()));
+    const thread = threadName(model, queue, threadId) ?? '';
+    if (!isHeld && isHeldByDeath(model, thread)) {
+      skipDeath(model, thread, Math.floor(nowMs()));
+      await this.reader.skipDeath(queue, threadId);
+      return [];
+    }
+    setHeld(model, thread, isHeld, Math.floor(nowMs()));
     await this.reader.setHeld(queue, threadId, isHeld);
     return [];
   }

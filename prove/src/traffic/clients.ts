@@ -484,6 +484,11 @@ export class ApiReader {
     });
   }
 
+  /** Lets a thread go on that a dead task holds. */
+  async skipDeath(queue: string, threadId: string): Promise<void> {
+    await this.send('POST', `/v1/threads/${threadId}/resolve?queue=${queue}`, { action: 'skip' });
+  }
+
   async changeOverride(queue: string, limitKey: string, change: OverrideChange): Promise<void> {
     const send = (action: string, body = {}) =>
       this.send('POST', `/v1/queues/${queue}/overrides/${action}`, { limitKey, ...body });

@@ -9,29 +9,36 @@ import { createTestDatabase, freshName } from '@spool/test-bed/support/spool.js'
 import { withConflictRetries } from '@spool/test-bed/support/task-calls.js';
 import { checkoutOf, type Build } from '../support/builds.js';
 
-export type Service = Replica & { readonly apiKey: string };
+export type Service = Replica & { readonly apiKey: string; readonly databaseUrl: string };
 
-/** Returns the function that starts a build's service on a database of its own. It ends after all tests. */
+/**
+ * Returns the function that starts a build's service, on a database of its own or `beside` another service. It ends
+ * after all tests.
+ */
 export const setUpServices = () => {
   const ends: (() => Promise<void>)[] = [];
   afterAll(async () => {
     for (const end of ends) await end();
   });
   const folder = setUpFolder();
-  return async (build: Build): Promise<Service> => {
-    const program = path.join(await checkoutOf(build), 'apps/api/dist/main.js');
+  const createDatabase = async (): Promise<string> => {
     const database = await createTestDatabase();
     ends.unshift(() => database.drop());
-    const apiKey = writeApiKey(generateApiKey());
+    return database.url;
+  };
+  return async (build: Build, beside?: Service): Promise<Service> => {
+    const program = path.join(await checkoutOf(build), 'apps/api/dist/main.js');
+    const databaseUrl = beside?.databaseUrl ?? (await createDatabase());
+    const apiKey = beside?.apiKey ?? writeApiKey(generateApiKey());
     const replica = await startReplica({
       program,
       apiKey,
-      databaseUrl: database.url,
+      databaseUrl,
       dataDirectory: path.join(folder(), build.name),
       environment: { SPOOL_API_KEY: apiKey },
     });
     ends.unshift(() => replica.kill());
-    return { ...replica, apiKey, call: withConflictRetries(replica.call) };
+    return { ...replica, apiKey, databaseUrl, call: withConflictRetries(replica.call) };
   };
 };
 

@@ -94,7 +94,11 @@ export const useFreshPreview = (operation: NewOperation) =>
 
 /** Creates an operation, which runs on the server. Resolves to null if it would select more than its `maxCount`. */
 export const useCreateOperation = () =>
-  useChange((operation: NewOperation) => createConfirmed(client.operations, operation));
+  useChange((operation: NewOperation) => {
+    // The operator has seen the preview of this filter. The client would refuse its unset members in a final action.
+    const members = Object.entries(operation.filter).filter(([, value]) => value !== undefined);
+    return createConfirmed(client.operations, { ...operation, filter: Object.fromEntries(members) });
+  });
 
 export type OperationCommand = 'pause' | 'resume' | 'cancel' | 'undo';
 

@@ -1,4 +1,4 @@
-import type { Page, Queue, QueueConfiguration } from '@spool/contracts';
+import { type Page, type Queue, type QueueConfiguration, withShortRetention } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { client, useChange, useRead, type PauseChange } from './client.js';
 import { useLiveList } from './live/live-list.js';
@@ -89,14 +89,14 @@ export const useBacklog = (name: string) => {
 /** Replaces a queue's configuration; refused when its version is not `onlyVersion`. */
 export const useConfigureQueue = (queue: string, onlyVersion: number) =>
   useChange((configuration: QueueConfiguration) =>
-    client.queues.put(queue, configuration, { condition: { onlyVersion } }),
+    client.queues.put(queue, withShortRetention(configuration), { condition: { onlyVersion } }),
   );
 
 /** Creates a queue; refused when one of that name exists. */
 export const useCreateQueue = () =>
   useChange(
     ({ name, configuration }: { readonly name: string; readonly configuration: QueueConfiguration }) =>
-      client.queues.put(name, configuration, { condition: { onlyCreate: true } }),
+      client.queues.put(name, withShortRetention(configuration), { condition: { onlyCreate: true } }),
   );
 
 export const useDeleteQueue = (queue: string) => useChange(() => client.queues.delete(queue));

@@ -1,5 +1,5 @@
 import { JsonText, SpoolProblem } from '@spool/client';
-import type { Schedule, ScheduleConfigurationInput } from '@spool/contracts';
+import { type Schedule, type ScheduleConfigurationInput, withShortCatchUp } from '@spool/contracts';
 import { skipToken, useQuery } from '@tanstack/react-query';
 import { client, useAction, useChange, useRead, type PauseChange } from './client.js';
 import { useLiveList } from './live/live-list.js';
@@ -68,7 +68,7 @@ export interface ScheduleDraft {
 /** Replaces the schedule of a version, or creates one. Refused when Spool has another version, or has the name. */
 export const useSaveSchedule = (onlyVersion: number | undefined) =>
   useChange(({ name, settings, task, payloadText }: ScheduleDraft) => {
-    const body = { ...settings, task: { ...task, payload: new JsonText(payloadText) } };
+    const body = { ...withShortCatchUp(settings), task: { ...task, payload: new JsonText(payloadText) } };
     return payloadClient().schedules.put(name, body, {
       condition: onlyVersion === undefined ? { onlyCreate: true } : { onlyVersion },
     });

@@ -11,7 +11,13 @@ interface Exception {
   readonly changelog: string;
 }
 
-const exceptions: readonly Exception[] = [];
+const exceptions: readonly Exception[] = [
+  {
+    guard: 'settings',
+    matches: /^SPOOL_DATABASE_TLS: the default off became $/,
+    changelog: 'A database on another host that offers TLS',
+  },
+];
 
 /** Whether the changelog's first section, which the next release gets, has these words. */
 export const isInChangelog = (words: string): boolean =>

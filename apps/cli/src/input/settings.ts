@@ -6,7 +6,7 @@ import {
   memberPaths,
   newTask,
   queueConfiguration,
-  scheduleConfiguration,
+  scheduleSettings,
 } from '@spool/contracts';
 
 export type Path = readonly (string | number)[];
@@ -23,7 +23,7 @@ const textSetting =
   /^(?:(?:task\.)?(?:threadId|type|limitKey|dedupKey|tags\.\d+)|(?:deadLetter\.)?queue|description|note|breaker\.errorTypes\.\d+|push\.headers\.[^.]+)$/;
 const durationSetting = /^(?!push\.headers\.).*Ms$/;
 const countSettings = new Set(
-  [newTask, queueConfiguration, scheduleConfiguration]
+  [newTask, queueConfiguration, scheduleSettings]
     .flatMap((schema) => memberPaths(schema, 'integer'))
     .filter((name) => !durationSetting.test(name)),
 );

@@ -1,10 +1,7 @@
 import {
-  limits,
-  shortenStack,
-  stackWithoutUrlPasswords,
-  withoutUrlPasswords,
   type CompleteItem,
   type CompleteResult,
+  deadRetentionMsOf,
   type DequeueRequest,
   type FailItem,
   type FailResult,
@@ -12,11 +9,15 @@ import {
   type KeepaliveResult,
   type LeasedTask,
   type LeaseTerms,
+  limits,
   type NewLogLines,
   type ReleaseItem,
   type ReleaseResult,
   type RunningItem,
   type RunningResult,
+  shortenStack,
+  stackWithoutSecrets,
+  textWithoutSecrets,
 } from '@spool/contracts';
 import {
   allowanceOf,
@@ -287,13 +288,16 @@ export const die = (store: Store, task: TaskRecord) => {
   const { id } = task;
   const { deadLetter, retention, onDeath } = task.queue.configuration;
   const target = store.queues.get(deadLetter.queue ?? '');
+  const retentionMs = deadRetentionMsOf(retention);
   const route = decideDeadRoute({
     mode: deadLetter.mode,
-    retentionMs: retention.deadMs,
+    retentionMs,
+    holdsThread: onDeath === 'hold' && task.thread !== null,
     hasTarget: target !== undefined,
   });
   task.state = 'DEAD';
-  task.end = { atMs: nowMs, keptUntilMs: nowMs + (route === 'discard' ? 0 : retention.deadMs) };
+  const keptMs = { retain: retentionMs, forward: retention.deadMs, discard: 0 }[route];
+  task.end = { atMs: nowMs, keptUntilMs: nowMs + keptMs, isRetained: route === 'retain' };
   if (route === 'forward' && target !== undefined) forward(store, task, target);
   const hold = {
     reason: `task ${id} died`,
@@ -318,8 +322,8 @@ const failAttempt = (
   const { type = null, message, stack } = failure.error;
   const error = {
     type,
-    message: withoutUrlPasswords(message),
-    stack: typeof stack === 'string' ? shortenStack(stackWithoutUrlPasswords(stack)) : undefined,
+    message: textWithoutSecrets(message),
+    stack: typeof stack === 'string' ? shortenStack(stackWithoutSecrets(stack)) : undefined,
   };
   task.firstToken ??= lease.token;
   task.history.push({ ...toRunningAttempt(task, lease), endedAt: isoTime(nowMs), outcome, error });

@@ -178,9 +178,18 @@ const holdThread = (
   return toHoldResult(store, thread);
 };
 
-const releaseThread = (store: Store, thread: ThreadRecord): HoldResult => {
+const endHold = (store: Store, thread: ThreadRecord): HoldResult => {
   store.setHold(thread, null);
   return toHoldResult(store, thread);
+};
+
+const releaseThread = (store: Store, thread: ThreadRecord): HoldResult => {
+  const id = thread.hold?.deadTaskId;
+  if (id === undefined) return endHold(store, thread);
+  throw new Refusal(
+    'conflict',
+    `Thread "${thread.threadId}" is held because task ${id} died. Use "resolve" with "retry", "skip" or "drop".`,
+  );
 };
 
 const resolveThread = (
@@ -193,7 +202,7 @@ const resolveThread = (
     throw new Refusal('conflict', `Thread "${thread.threadId}" is not held by such a dead task.`);
   const isDead = store.find(id)?.state === 'DEAD';
   if (action === 'drop' && isDead) store.delete(store.task(id));
-  if (action !== 'retry') return releaseThread(store, thread);
+  if (action !== 'retry') return endHold(store, thread);
   if (!isDead) throw new Refusal('conflict', `Task ${id} is not in the DLQ. Send "skip" to move on.`);
   return { newId: restart(store, id), ...toHoldResult(store, thread) };
 };

@@ -1,10 +1,11 @@
 import {
-  scheduleConfiguration,
-  withComparableNumbers,
+  mergeSchedulePatch,
   type Schedule,
+  scheduleConfiguration,
   type ScheduleConfiguration,
   type SchedulePatch,
   type ScheduleRun,
+  withComparableNumbers,
 } from '@spool/contracts';
 import { issuesOfSpecs, warningsOfSpecs } from '@spool/contracts/cron';
 import { JsonText } from '../json-text.js';
@@ -85,14 +86,10 @@ const put = (store: Store, name: string, given: ScheduleConfiguration): Schedule
   return schedule;
 };
 
-const merge = ({ configuration }: ScheduleRecord, { task, ...others }: SchedulePatch) => {
+const merge = ({ configuration }: ScheduleRecord, patch: SchedulePatch) => {
   const current = configurationOut(configuration);
-  const payload = prepareExact(configuration.task.payload);
-  return validate(scheduleConfiguration, {
-    ...current,
-    ...others,
-    task: { ...current.task, payload, ...task },
-  });
+  const task = { ...current.task, payload: prepareExact(configuration.task.payload) };
+  return validate(scheduleConfiguration, mergeSchedulePatch({ ...current, task }, patch));
 };
 
 export const scheduleHandlers = (store: Store): RouteHandlers => {

@@ -126,7 +126,7 @@ export interface TaskRecord {
    * that its replacement inherits.
    */
   firstToken: string | null;
-  end: { readonly atMs: number; readonly keptUntilMs: number } | null;
+  end: { readonly atMs: number; readonly keptUntilMs: number; readonly isRetained?: boolean } | null;
   result?: string | undefined;
   resultError?: string | undefined;
   followUpIds?: string[] | undefined;
@@ -171,8 +171,7 @@ export interface ScheduleRecord {
 }
 
 /** Whether a task has died, and its queue has retained it. */
-export const isInDlq = ({ state, end }: TaskRecord): boolean =>
-  state === 'DEAD' && end !== null && end.keptUntilMs > end.atMs;
+export const isInDlq = ({ state, end }: TaskRecord): boolean => state === 'DEAD' && end?.isRetained === true;
 
 /** Formats a time for a response. */
 export const isoTime = (timeMs: number): string => new Date(timeMs).toISOString();
@@ -232,11 +231,12 @@ export class Store {
     return thread;
   }
 
-  /** Finds a task. A finished task is hidden once its retention ends, unless a join still waits for it (J3). */
+  /** Finds a task. A finished task is hidden once its retention ends, unless it holds its thread or a join waits for it (J3). */
   find(id: string): TaskRecord | undefined {
     const task = this.tasks.get(id);
     if (task === undefined || (task.end?.keptUntilMs ?? Infinity) > this.nowMs) return task;
-    return isInDlq(task) && this.openJoinOf(task)?.waitsForDead === true ? task : undefined;
+    const isNeeded = task.thread?.hold?.deadTaskId === id || this.openJoinOf(task)?.waitsForDead === true;
+    return isInDlq(task) && isNeeded ? task : undefined;
   }
 
   /** Returns a task, or throws `task_not_found`. */

@@ -272,6 +272,7 @@ export const restart = (store: Store, id: string, request: Omit<RestartRequest, 
   const { followsFrom, join, deadLetter, schedule } = dead.links;
   dead.firstToken = firstTokenOf(store, id);
   dead.state = 'RESTARTED';
+  dead.end = { atMs: store.nowMs, keptUntilMs: store.nowMs + dead.queue.configuration.retention.deadMs };
   const keptKey = isSameJson(payload, dead.fields.payload) ? dead.idempotencyKey : null;
   const restarted = insert(
     store,

@@ -30,6 +30,18 @@ describe.each([
     return { client: connect(), name, declared };
   };
 
+  it('end the keeping of dead tasks and the late catching up, even if they name the default times', async () => {
+    const { client, name, declared } = setUp();
+    await client.declare(declared());
+    const named = declared({ retention: { deadMs: 30 * 86_400_000 } }, { catchUpWindowMs: 3_600_000 });
+    await client.declare(named);
+    await client.declare(named);
+    await client.declare(declared({ retention: { keepDead: false } }, { catchUpBeyondWindow: false }));
+    const [queue, schedule] = [await client.queues.get(name), await client.schedules.get(name)];
+    expect([queue.retention.keepDead, schedule.catchUpBeyondWindow]).toEqual([undefined, undefined]);
+    expect([queue.version, schedule.version]).toEqual([2, 2]);
+  });
+
   it('change what they name, and keep what an operator has set', async () => {
     const { client, name, declared } = setUp();
     await client.declare(declared());

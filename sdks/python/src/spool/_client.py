@@ -90,11 +90,11 @@ class Client(BaseClient):
         *,
         final_queue: str | None = None,
         name: str | None = None,
-        wait_for_dead: bool = False,
+        wait_for_dead: bool = True,
     ) -> EnqueuedJoin:
         """Enqueues 1 to 1,000 tasks, with a final task that follows when they have all ended.
 
-        With `wait_for_dead`, the final task also waits while a task of the join is dead.
+        The final task also waits while a task of the join is dead, unless `wait_for_dead` is off.
         """
         return run_blocking(
             self._producer.enqueue_join(queue, tasks, final, final_queue, name, wait_for_dead)
@@ -259,7 +259,7 @@ class AsyncClient(BaseClient):
         *,
         final_queue: str | None = None,
         name: str | None = None,
-        wait_for_dead: bool = False,
+        wait_for_dead: bool = True,
     ) -> EnqueuedJoin:
         """Enqueues tasks with a final task. See `Client.enqueue_join`."""
         return await self._producer.enqueue_join(

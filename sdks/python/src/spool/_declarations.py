@@ -103,10 +103,21 @@ async def _only_hidden(producer: Producer, path: str, whole: object, changes: li
     return set(changes) <= set(checked.find("unchangedSecrets", list) or ())
 
 
+_TURNED_OFF_BY = {
+    "deadMs": "keepDead",
+    "catchUp": "catchUpBeyondWindow",
+    "catchUpWindowMs": "catchUpBeyondWindow",
+}
+"""Naming one of these settings turns another setting off, unless that is named too."""
+
+
 def _differences(wanted: object, stored: object, path: str = "") -> Iterator[str]:
     if isinstance(wanted, dict) and isinstance(stored, dict) and path != "/task/payload":
-        for name, value in wanted.items():
-            yield from _differences(value, stored.get(name), f"{path}/{name}")
+        implied = {off: False for name, off in _TURNED_OFF_BY.items() if name in wanted}
+        for name, value in (implied | wanted).items():
+            # Spool's responses leave out some settings that are false.
+            absent = False if value is False else None
+            yield from _differences(value, stored.get(name, absent), f"{path}/{name}")
     elif wanted != ((stored or []) if path == "/task/tags" else stored):
         yield path
 

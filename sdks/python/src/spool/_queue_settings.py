@@ -25,6 +25,7 @@ class _DeadLetter(TypedDict, total=False):
 class _Retention(TypedDict, total=False):
     completedMs: _Millis
     deadMs: _Millis
+    keepDead: bool
     cancelledMs: _Millis
 
 

@@ -41,7 +41,9 @@ class Schedule:
         jitter: Spool delays each task by up to this long.
         overlap: What Spool does if the previous task has not finished.
         catch_up: Which missed times Spool makes up for after an outage.
-        catch_up_window: Spool does not make up for older times.
+        catch_up_window: How old a missed time may be.
+        catch_up_beyond_window: Whether the latest missed time runs however late. That is the
+            default, unless `catch_up` or `catch_up_window` is set.
     """
 
     name: str
@@ -58,6 +60,7 @@ class Schedule:
     overlap: Literal["skip", "bufferOne", "queue", "allow"] | None = None
     catch_up: Literal["all", "latest", "none"] | None = None
     catch_up_window: Duration | None = None
+    catch_up_beyond_window: bool | None = None
 
     def __post_init__(self) -> None:
         _checks.schedule(self.name)
@@ -108,4 +111,5 @@ def _settings(schedule: Schedule) -> dict[str, object]:
         overlap=schedule.overlap,
         catchUp=schedule.catch_up,
         catchUpWindowMs=millis("catch_up_window"),
+        catchUpBeyondWindow=schedule.catch_up_beyond_window,
     )

@@ -96,8 +96,9 @@ const Reason = ({ from = '/', editor }: Pick<SignInFormProps, 'from' | 'editor'>
 
 const FirstPasswordHint = () => (
   <p className="faint">
-    First time here? Spool printed the password of <code>admin</code> at its first start. It is also in{' '}
-    <code>first-credentials.json</code> in Spool’s data folder, which is <code>.data</code> by default.
+    First time here? The password of <code>admin</code> is in <code>first-credentials.json</code> in Spool’s
+    data folder, which is <code>.data</code> by default. Without that file, <code>spool reset-admin</code>{' '}
+    prints a new one.
   </p>
 );
 

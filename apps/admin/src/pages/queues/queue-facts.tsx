@@ -35,7 +35,8 @@ const describeBackoff = ({ type, initialMs, factor, maxMs, jitter }: Queue['back
 
 const DeadLetterPolicy = ({ queue: { deadLetter, retention } }: QueueProps) => {
   if (deadLetter.mode === 'discard') return 'discarded';
-  if (deadLetter.queue === undefined) return `kept ${formatExactDuration(retention.deadMs)}`;
+  if (deadLetter.queue === undefined)
+    return `kept ${retention.keepDead === true ? 'until restarted or deleted' : formatExactDuration(retention.deadMs)}`;
   return (
     <>
       forwarded to <QueueLink queue={deadLetter.queue} />

@@ -97,6 +97,10 @@ const deadLetterModes = [
   { value: 'forward', label: 'forwarded to a queue' },
   { value: 'discard', label: 'discarded' },
 ];
+const deadTaskStays = [
+  { value: 'true', label: 'until restarted or deleted' },
+  { value: 'false', label: 'for a limited time' },
+];
 const headPriorities = [
   { value: 'false', label: 'its own' },
   { value: 'true', label: 'the most urgent of its thread' },
@@ -178,6 +182,8 @@ const BackoffFold = () => {
 
 const RetentionFold = () => {
   const mode = useWatch<ConfigurationValues, 'deadLetter.mode'>({ name: 'deadLetter.mode' });
+  const keepsDead =
+    useWatch<ConfigurationValues, 'retention.keepDead'>({ name: 'retention.keepDead' }) === 'true';
   const target = useController<ConfigurationValues, 'deadLetter.queue'>({ name: 'deadLetter.queue' });
   return (
     <FieldFold title="Dead and completed tasks" names={['deadLetter', 'retention']}>
@@ -190,11 +196,15 @@ const RetentionFold = () => {
           error={target.fieldState.error?.message}
         />
         <TextField name="retention.completedMs" label="Completed tasks are kept" />
-        <TextField name="retention.deadMs" label="Dead tasks are kept" />
+        <ChoiceField name="retention.keepDead" label="Dead tasks stay" data={deadTaskStays} />
+        <TextField
+          name="retention.deadMs"
+          label={keepsDead ? 'Restarted tasks are kept' : 'Dead tasks are kept'}
+        />
         <TextField
           name="retention.cancelledMs"
           label="Cancelled tasks are kept"
-          placeholder="as long as dead ones"
+          placeholder="as long as restarted ones"
         />
       </Fields>
     </FieldFold>

@@ -54,6 +54,7 @@ export const configurationForm = z
     retention: z.object({
       completedMs: duration,
       deadMs: duration,
+      keepDead: flag,
       cancelledMs: optionalDuration,
     }),
     dedupWindowMs: duration,
@@ -96,6 +97,7 @@ export const formValuesOf = (configuration: QueueConfiguration): ConfigurationVa
   retention: {
     completedMs: formatExactDuration(configuration.retention.completedMs),
     deadMs: formatExactDuration(configuration.retention.deadMs),
+    keepDead: String(configuration.retention.keepDead === true),
     cancelledMs:
       configuration.retention.cancelledMs === undefined
         ? ''

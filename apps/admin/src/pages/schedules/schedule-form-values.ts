@@ -1,5 +1,12 @@
 import { JsonText } from '@spool/client';
-import { defaultPriority, scheduleConfiguration, scheduleName, type Schedule } from '@spool/contracts';
+import {
+  catchUpOf,
+  type CatchUpSettings,
+  defaultPriority,
+  type Schedule,
+  scheduleName,
+  scheduleSettings,
+} from '@spool/contracts';
 import { z } from 'zod';
 import type { ScheduleDraft } from '../../api/schedules.js';
 import { findPayloadIssue } from '../../features/tasks/payload-issue.js';
@@ -64,7 +71,7 @@ export const windowForm = (stored: Schedule | undefined, zone: TimeZone) =>
   });
 
 /** A request without `paused` and `note` leaves the pause as it is. */
-const settingNames = scheduleConfiguration.keyof().exclude(['paused', 'note']).options;
+const settingNames = scheduleSettings.keyof().exclude(['paused', 'note']).options;
 
 const withUnshown = (draft: ScheduleDraft, stored: Schedule): ScheduleDraft => {
   const fields = newValues();
@@ -95,9 +102,10 @@ export const scheduleForm = (stored: Schedule | undefined, zone: TimeZone) =>
       }),
       ...windowForm(stored, zone).shape,
       jitterMs: duration,
-      overlap: scheduleConfiguration.shape.overlap.unwrap(),
-      catchUp: scheduleConfiguration.shape.catchUp.unwrap(),
+      overlap: scheduleSettings.shape.overlap.unwrap(),
+      catchUp: scheduleSettings.shape.catchUp.unwrap(),
       catchUpWindowMs: duration,
+      catchUpBeyondWindow: z.string().transform((text) => text === 'true'),
     })
     .transform(({ name, task: { payload, priority, tags, ...attributes }, ...settings }): ScheduleDraft => ({
       name,
@@ -128,6 +136,12 @@ const taskValuesOf = (task: Schedule['task']): ScheduleValues['task'] => ({
   ttlMs: task.ttlMs === undefined ? '' : formatExactDuration(task.ttlMs),
 });
 
+const catchUpValuesOf = ({ catchUp, catchUpWindowMs, catchUpBeyondWindow = false }: CatchUpSettings) => ({
+  catchUp,
+  catchUpWindowMs: formatExactDuration(catchUpWindowMs),
+  catchUpBeyondWindow: String(catchUpBeyondWindow),
+});
+
 export const valuesOf = (schedule: Schedule, zone: TimeZone): ScheduleValues => ({
   name: schedule.name,
   queue: schedule.queue,
@@ -137,12 +151,11 @@ export const valuesOf = (schedule: Schedule, zone: TimeZone): ScheduleValues => 
   endAt: schedule.endAt === null ? '' : toDateField(schedule.endAt, zone),
   jitterMs: formatExactDuration(schedule.jitterMs),
   overlap: schedule.overlap,
-  catchUp: schedule.catchUp,
-  catchUpWindowMs: formatExactDuration(schedule.catchUpWindowMs),
+  ...catchUpValuesOf(schedule),
 });
 
 export const newValues = (): ScheduleValues => {
-  const { jitterMs, overlap, catchUp, catchUpWindowMs } = scheduleConfiguration.shape;
+  const { jitterMs, overlap } = scheduleSettings.shape;
   return {
     name: '',
     queue: '',
@@ -152,7 +165,6 @@ export const newValues = (): ScheduleValues => {
     endAt: '',
     jitterMs: formatExactDuration(jitterMs.parse(undefined)),
     overlap: overlap.parse(undefined),
-    catchUp: catchUp.parse(undefined),
-    catchUpWindowMs: formatExactDuration(catchUpWindowMs.parse(undefined)),
+    ...catchUpValuesOf(catchUpOf({})),
   };
 };

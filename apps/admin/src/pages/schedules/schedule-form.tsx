@@ -38,10 +38,15 @@ const MoreFields = ({ field, zone }: FieldsProps) => (
       {...field('overlap')}
     />
     <NativeSelect label="After an outage of Spool" data={choicesOf(catchUpWords)} {...field('catchUp')} />
+    <NativeSelect
+      label="If all missed runs are older than the window"
+      data={choicesOf({ true: 'Catch up on the latest', false: 'Catch up on none' })}
+      {...field('catchUpBeyondWindow')}
+    />
     <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="sm">
       <TextInput
         label="Catch-up window"
-        description="Older missed runs are not caught up"
+        description="How old a missed run may be"
         {...field('catchUpWindowMs')}
       />
       <TextInput label="Jitter" description="The longest random delay of a run" {...field('jitterMs')} />

@@ -282,7 +282,7 @@ const Configuration = ({ schedule }: ScheduleProps) => {
           Thread: task.threadId !== null && <ThreadLink threadId={task.threadId} />,
           'Time to live': task.ttlMs !== undefined && formatExactDuration(task.ttlMs),
           Overlap: overlapWords[schedule.overlap],
-          'Catch-up': `${catchUpWords[schedule.catchUp]}, within ${formatExactDuration(schedule.catchUpWindowMs)}`,
+          'Catch-up': `${catchUpWords[schedule.catchUp]}, within ${formatExactDuration(schedule.catchUpWindowMs)}${schedule.catchUpBeyondWindow === true && schedule.catchUp !== 'none' ? ', or else on the latest' : ''}`,
           Jitter: schedule.jitterMs > 0 && formatExactDuration(schedule.jitterMs),
           From: schedule.startAt !== null && <AbsoluteTime at={schedule.startAt} />,
           To: schedule.endAt !== null && <AbsoluteTime at={schedule.endAt} />,

@@ -1,4 +1,5 @@
 /** The types and helpers that the steps of `changeTasks` share. */
+import { deadRetentionMsOf } from '@spool/contracts';
 import { type DeadRoute, decideDeadRoute } from '@spool/thread-engine';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { HoldRecord } from '../../store/threads/thread-holds.js';
@@ -72,11 +73,12 @@ export const targetOf = (
     ? undefined
     : forwardTargets.get(configuration.deadLetter.queue);
 
-export const routeOf = (locked: LockedTasks, { queue }: ChangeTo<'dead'>): DeadRoute => {
-  const { deadLetter, retention } = queue.configuration;
+export const routeOf = (locked: LockedTasks, { queue, task }: ChangeTo<'dead'>): DeadRoute => {
+  const { deadLetter, retention, onDeath } = queue.configuration;
   return decideDeadRoute({
     mode: deadLetter.mode,
-    retentionMs: retention.deadMs,
+    retentionMs: deadRetentionMsOf(retention),
+    holdsThread: onDeath === 'hold' && task.threadKey !== null,
     hasTarget: targetOf(locked, queue) !== undefined,
   });
 };

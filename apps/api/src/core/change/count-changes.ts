@@ -1,4 +1,5 @@
 /** Updates counters, limits, statistics and traces for a batch of task changes. */
+import { deadRetentionMsOf } from '@spool/contracts';
 import { overtakeOf } from '@spool/thread-engine';
 import { dyingMs } from '../../shared/attempt-summary.js';
 import type { JoinTotals } from '../../store/joins/join-counts.js';
@@ -42,7 +43,7 @@ export const noteLimits = ({ transaction: { freedQueueIds, lanes }, changes }: W
  */
 const isUnkeptDeath = (locked: LockedTasks, change: Change): boolean =>
   change.kind === 'dead' &&
-  (routeOf(locked, change) !== 'retain' || change.queue.configuration.retention.deadMs < dyingMs);
+  (routeOf(locked, change) !== 'retain' || deadRetentionMsOf(change.queue.configuration.retention) < dyingMs);
 
 /** Counts how attempts ended, and how long they ran. */
 export const recordStats = ({

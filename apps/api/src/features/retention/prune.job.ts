@@ -165,7 +165,9 @@ const lockExpired = (sql: Sql, { queueId, state, beforeMs }: Expired, limit: num
 
 const dueOf = ({ id: queueId, configuration: { retention } }: QueueRecord, nowMs: number): Expired[] => [
   { queueId, state: 'COMPLETED', beforeMs: nowMs - retention.completedMs },
-  { queueId, state: 'DEAD', beforeMs: nowMs - retention.deadMs },
+  ...(retention.keepDead === true
+    ? []
+    : [{ queueId, state: 'DEAD', beforeMs: nowMs - retention.deadMs } as const]),
   { queueId, state: 'RESTARTED', beforeMs: nowMs - retention.deadMs },
   { queueId, state: 'FORWARDED', beforeMs: nowMs - retention.deadMs },
   { queueId, state: 'CANCELLED', beforeMs: nowMs - (retention.cancelledMs ?? retention.deadMs) },

@@ -45,6 +45,7 @@ export const recurrenceOf = ({ name, configuration }: ScheduleRecord): Recurrenc
   overlap: configuration.overlap,
   catchUp: configuration.catchUp,
   catchUpWindowMs: configuration.catchUpWindowMs,
+  catchUpBeyondWindow: configuration.catchUpBeyondWindow,
 });
 
 /** Pairs a due time with the time at which the schedule actually fires, after adding jitter. */

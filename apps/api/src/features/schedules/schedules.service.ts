@@ -3,6 +3,7 @@ import { Injectable } from '@nestjs/common';
 import {
   type ConfigurationCheck,
   limits,
+  mergeSchedulePatch,
   type Page,
   type PreviewRequest,
   type QueueConfiguration,
@@ -454,16 +455,11 @@ const auditedOf = (
 /** Merges a patch into a configuration and validates the result. Throws `validation_failed`. */
 const mergeSchedule = (
   { record, queue, payload }: WholeSchedule,
-  { task, ...others }: SchedulePatch,
+  patch: SchedulePatch,
 ): ScheduleConfiguration => {
-  const current = configurationOut(record.configuration);
-  const currentPayload = prepareExact(parseExact(payload));
-  return validate(scheduleConfiguration, {
-    ...current,
-    queue,
-    ...others,
-    task: { ...current.task, payload: currentPayload, ...task },
-  });
+  const { task, ...others } = configurationOut(record.configuration);
+  const current = { ...others, queue, task: { ...task, payload: prepareExact(parseExact(payload)) } };
+  return validate(scheduleConfiguration, mergeSchedulePatch(current, patch));
 };
 
 /**

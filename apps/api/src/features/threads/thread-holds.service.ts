@@ -143,9 +143,19 @@ export class ThreadHoldsService {
     });
   }
 
-  /** Ends the hold of a thread, if it has one. */
+  /**
+   * Ends the hold of a thread, if it has one. Throws `conflict` if a dead task holds the thread. That death may have
+   * replaced the caller's own hold, and the next task must not pass it unnoticed.
+   */
   release(request: ThreadName & ThreadReleaseRequest, audit: AuditContext): Promise<HoldResult> {
-    return this.change(request, audit, () => null);
+    return this.change(request, audit, (present, { threadId }) => {
+      const deadTaskId = present?.deadTaskId ?? null;
+      if (deadTaskId === null) return null;
+      throw new SpoolError(
+        'conflict',
+        `Thread "${threadId}" is held because task ${deadTaskId} died, so a release would let later tasks pass it. Use "resolve" with "retry", "skip" or "drop".`,
+      );
+    });
   }
 
   /** Retries, skips or drops the dead task that holds a thread. Throws `conflict` if no dead task holds the thread. */

@@ -64,7 +64,9 @@ const selectDeadPayloads = `SELECT d.id, d.payload FROM ${joinById}`;
 const deleteDeadById = `DELETE d FROM ${joinById}`;
 const selectExpiredDead = `
   SELECT d.id FROM dead_tasks d FORCE INDEX (dead_tasks_by_queue)
-  WHERE d.queue_id = ? AND d.died_at < ? AND NOT (${isAwaitedByJoin}) ORDER BY d.died_at LIMIT ?`;
+  WHERE d.queue_id = ? AND d.died_at < ? AND NOT (${isAwaitedByJoin})
+    AND NOT ((SELECT h.dead_task_id FROM thread_holds h FORCE INDEX (PRIMARY) WHERE h.thread_key = d.thread_key) <=> d.id)
+  ORDER BY d.died_at LIMIT ?`;
 const selectTagsById = 'SELECT id, tags FROM dead_tasks FORCE INDEX (PRIMARY) WHERE id IN (?)';
 
 const recordOf = (row: DeadTaskRow): DeadTaskRecord => ({

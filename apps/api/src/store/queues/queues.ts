@@ -1,6 +1,6 @@
 import { defaultsOfStoredQueues, type QueueConfiguration, withoutUnusedSettings } from '@spool/contracts';
 import { isLimiting, type Overridden } from '@spool/thread-engine';
-import { Column, Entity, MoreThan, PrimaryColumn } from 'typeorm';
+import { AfterLoad, Column, Entity, MoreThan, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { queueNotFound } from '../../shared/spool-error.js';
@@ -20,6 +20,10 @@ const laterDefaults = defaultsOfStoredQueues();
 /** Fills in defaults for the settings that did not exist yet when the configuration was stored. */
 const withLaterSettings = (stored: unknown): QueueConfiguration =>
   Object.assign({}, laterDefaults, stored as QueueConfiguration);
+
+/** `keepDead` is stored in a column of its own. */
+const toStored = (configuration: QueueConfiguration): unknown =>
+  withoutUnusedSettings({ ...configuration, retention: { ...configuration.retention, keepDead: undefined } });
 
 /** Whether a configuration has a limit that can hold a task back. A breaker counts as a limit (ADR 37). */
 export const hasLimits = ({ limits, breaker }: QueueConfiguration): boolean =>
@@ -44,8 +48,9 @@ export class QueueRecord {
   @PrimaryColumn('int') declare readonly id: number;
   @Column('varchar') declare readonly name: string;
   /** The queue's settings. They were validated before they were stored, so reads do not check them again. */
-  @JsonColumn('configuration', withLaterSettings, withoutUnusedSettings)
+  @JsonColumn('configuration', withLaterSettings, toStored)
   declare readonly configuration: QueueConfiguration;
+  @FlagColumn('keeps_dead') declare readonly keepsDead: boolean;
   /**
    * Whether the queue has ever had limits or overrides. If so, it may have parked tasks, even after the limits have
    * been removed.
@@ -63,6 +68,12 @@ export class QueueRecord {
   @Column('int') declare readonly version: number;
   @TimeColumn('created_at') declare readonly createdAtMs: number;
   @TimeColumn('updated_at') declare readonly updatedAtMs: number;
+
+  /** Adds the setting that has a column of its own, so that `configuration` is whole. */
+  @AfterLoad()
+  completeConfiguration(): void {
+    if (this.keepsDead) this.configuration.retention.keepDead = true;
+  }
 }
 
 const queueRows = new EntityRows(QueueRecord);
@@ -166,6 +177,7 @@ export const createQueue = async (
   await manager.insert(QueueRecord, {
     name,
     configuration,
+    keepsDead: configuration.retention.keepDead === true,
     hasHadLimits: hasLimits(configuration),
     ...times,
   });
@@ -182,7 +194,13 @@ export const storeConfiguration = async (
   await manager.update(
     QueueRecord,
     { id: queue.id },
-    { configuration, hasHadLimits, version, updatedAtMs: databaseTime },
+    {
+      configuration,
+      keepsDead: configuration.retention.keepDead === true,
+      hasHadLimits,
+      version,
+      updatedAtMs: databaseTime,
+    },
   );
 };
 

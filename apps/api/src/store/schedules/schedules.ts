@@ -1,5 +1,5 @@
 import type { RunOutcome, ScheduleConfiguration } from '@spool/contracts';
-import { Column, Entity, PrimaryColumn } from 'typeorm';
+import { AfterLoad, Column, Entity, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy } from '../../shared/collections.js';
 import { sqlTime, sqlTimeOrNull } from '../../shared/time.js';
@@ -29,6 +29,7 @@ export class ScheduleRecord {
   @Column('int', { name: 'queue_id' }) declare readonly queueId: number;
   /** The schedule's settings. They were validated before they were stored, so reads do not check them again. */
   @JsonColumn('configuration') declare readonly configuration: StoredScheduleConfiguration;
+  @FlagColumn('catches_up_beyond_window') declare readonly catchesUpBeyondWindow: boolean;
   @Column('int', { name: 'payload_bytes' }) declare readonly payloadBytes: number;
   @FlagColumn('paused') declare readonly isPaused: boolean;
   @Column('varchar') declare readonly note: string | null;
@@ -42,6 +43,12 @@ export class ScheduleRecord {
   @Column('bigint', { name: 'previous_task_id' }) declare readonly previousTaskId: string | null;
   @TimeColumn('created_at') declare readonly createdAtMs: number;
   @TimeColumn('updated_at') declare readonly updatedAtMs: number;
+
+  /** Adds the setting that has a column of its own, so that `configuration` is whole. */
+  @AfterLoad()
+  completeConfiguration(): void {
+    if (this.catchesUpBeyondWindow) this.configuration.catchUpBeyondWindow = true;
+  }
 }
 
 /** Map from run outcome to the number stored in the database. */
@@ -135,12 +142,12 @@ const selectLate = `
   SELECT name, queue_id, run_at FROM schedules FORCE INDEX (schedules_by_run)
   WHERE run_at <= NOW(3) - INTERVAL ? SECOND ORDER BY run_at, id LIMIT ?`;
 const insertOne = `
-  INSERT INTO schedules (name, queue_id, configuration, payload, payload_bytes, paused, note, tick_at, run_at,
-    created_at, updated_at)
-  VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, NOW(3), NOW(3))`;
+  INSERT INTO schedules (name, queue_id, configuration, catches_up_beyond_window, payload, payload_bytes, paused, note,
+    tick_at, run_at, created_at, updated_at)
+  VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, NOW(3), NOW(3))`;
 const updateSettings = `
-  UPDATE schedules SET queue_id = ?, configuration = ?, payload = ?, payload_bytes = ?, paused = ?, note = ?,
-    tick_at = ?, run_at = ?, version = version + 1, updated_at = NOW(3) WHERE id = ?`;
+  UPDATE schedules SET queue_id = ?, configuration = ?, catches_up_beyond_window = ?, payload = ?, payload_bytes = ?,
+    paused = ?, note = ?, tick_at = ?, run_at = ?, version = version + 1, updated_at = NOW(3) WHERE id = ?`;
 const updatePaused =
   'UPDATE schedules SET paused = ?, note = ?, tick_at = ?, run_at = ?, updated_at = NOW(3) WHERE id = ?';
 const turnColumns = {
@@ -281,7 +288,8 @@ export const storeSettings = async (sql: Sql, id: number, settings: ScheduleSett
 
 const settingValues = (settings: ScheduleSettings): unknown[] => [
   settings.queueId,
-  JSON.stringify(settings.configuration),
+  JSON.stringify({ ...settings.configuration, catchUpBeyondWindow: undefined }),
+  settings.configuration.catchUpBeyondWindow === true ? 1 : 0,
   settings.payload,
   Buffer.byteLength(settings.payload),
   ...pauseValues(settings),

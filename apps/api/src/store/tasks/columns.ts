@@ -87,9 +87,13 @@ export const JsonColumn = <Value>(
  */
 export class EntityRows<Instance extends object> {
   private readonly columns;
+  private readonly afterLoad;
 
   constructor(private readonly entity: new () => Instance) {
     this.columns = getMetadataArgsStorage().filterColumns(entity);
+    this.afterLoad = getMetadataArgsStorage()
+      .filterListeners(entity)
+      .filter(({ type }) => type === 'after-load');
   }
 
   /** Builds the SELECT list for the entity, with each column aliased to its property name. */
@@ -110,6 +114,8 @@ export class EntityRows<Instance extends object> {
       const value: unknown = use === undefined || Array.isArray(use) ? stored : use.from(stored);
       Reflect.set(instance, propertyName, value);
     }
+    for (const { propertyName } of this.afterLoad)
+      Reflect.apply(Reflect.get(instance, propertyName) as () => void, instance, []);
     return instance;
   };
 }

@@ -85,8 +85,8 @@ describe('A join', () => {
     expect(await afterLook(id)).toMatchObject({ state: 'closed', counts });
   });
 
-  it('with waitForDead stays open through retention, a restart and its undo, and is a problem (J3)', async () => {
-    const { queue, id, ids } = await makeJoin(2, { waitForDead: true }, { retention: { deadMs: 1 } });
+  it('by default stays open through retention, a restart and its undo, and is a problem (J3)', async () => {
+    const { queue, id, ids } = await makeJoin(2, {}, { retention: { deadMs: 1 } });
     await here.fail(await here.dequeue(queue, { max: 2 }), { retryable: false });
     expect(await afterLook(id)).toMatchObject({ state: 'open', counts: { live: 0, dead: 2 } });
     await sweepOnce(spool);

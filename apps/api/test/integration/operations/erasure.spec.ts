@@ -294,7 +294,7 @@ describe('An erasure (R32)', () => {
     const move = () => operations.run({ action: 'move', toQueue: foreign, filter: { ids: [moved.id] } });
 
     const erasure = await interrupted(
-      erasureOf({}),
+      { ...erasureOf({}), maxCount: 1_000 },
       move,
       new OperationCalls(await callerForQueues(spool, [queue])),
     );

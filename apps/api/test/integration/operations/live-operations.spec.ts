@@ -383,7 +383,7 @@ describe('An operation on threads (R28)', () => {
     async (action) => {
       const { queue, dead, filter } = await failedThreads(120);
       const ended = await interrupted({ action, filter }, async () => {
-        await spool.call('POST', `/v1/threads/${queue}-119/release`);
+        await spool.call('POST', `/v1/threads/${queue}-119/resolve`, { action: 'skip' });
         await spool.call('POST', `/v1/threads/${queue}-119/hold`, { reason: 'new' });
       });
       expect(ended).toMatchObject({ done: 119, failures: [{ code: 'hold_changed', count: 1 }] });

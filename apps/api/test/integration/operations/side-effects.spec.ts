@@ -136,7 +136,6 @@ describe('The audit history of a task', () => {
     ['resolve', { action: 'drop' }],
     ['resolve', { action: 'retry' }],
     ['resolve', { action: 'skip' }],
-    ['release', {}],
   ] as const)('has the %s %j of the thread that it held', async (command, body) => {
     const { queue, threadId, first, second } = await here.makePair({ onDeath: 'hold' });
     await here.fail([await here.takeOne(queue)], { retryable: false });

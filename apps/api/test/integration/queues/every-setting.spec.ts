@@ -1,7 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { MemorySpool } from '@spool/client/testing';
-import { memberPaths, queueConfiguration, schedule, scheduleConfiguration } from '@spool/contracts';
+import {
+  memberPaths,
+  queueConfiguration,
+  schedule,
+  scheduleConfiguration,
+  scheduleSettings,
+} from '@spool/contracts';
 import {
   everyQueueSetting,
   everyScheduleSetting,
@@ -37,7 +43,8 @@ describe('Every setting of a queue', () => {
     const unset = unsetPaths(
       memberPaths(queueConfiguration),
       everyQueueSetting,
-      queueConfiguration.parse(groups),
+      // Beside a `deadMs`, the default of `keepDead` is false.
+      queueConfiguration.parse({ retention: { deadMs: 2_592_000_000 }, ...groups }),
     );
     expect(unset).toEqual(secretSettings);
   });
@@ -113,10 +120,13 @@ describe('Every setting of a queue', () => {
 
 describe('Every setting of a schedule', () => {
   const plain = { queue: 'plain', task: { payload: 0 }, specs: [{ cron: '@daily', timeZone: 'UTC' }] };
-  const paths = memberPaths(scheduleConfiguration);
+  const paths = memberPaths(scheduleSettings);
 
   it('is in everyScheduleSetting of every-setting.ts: add a value that is not the default', () => {
-    expect(unsetPaths(paths, everyScheduleSetting, scheduleConfiguration.parse(plain))).toEqual([]);
+    // Beside a `catchUp`, the default of `catchUpBeyondWindow` is false.
+    expect(
+      unsetPaths(paths, everyScheduleSetting, scheduleConfiguration.parse({ catchUp: 'all', ...plain })),
+    ).toEqual([]);
   });
 
   it('is in the response: add it to schedule in the contracts, as an optional member', () => {

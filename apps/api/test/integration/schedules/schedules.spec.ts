@@ -79,6 +79,7 @@ describe('The configuration of a schedule', () => {
       overlap: 'skip',
       catchUp: 'all',
       catchUpWindowMs: hourMs,
+      catchUpBeyondWindow: true,
       paused: false,
       note: null,
       lastRuns: [],
@@ -393,6 +394,30 @@ describe('Overlap and catch-up (R17, R18)', () => {
     await runLate(name, 600);
     expect(await schedules.outcomes(name)).toEqual(outcomes);
   });
+
+  it.each([
+    [{}, undefined, 'enqueued'],
+    [{}, { jitterMs: 1 }, 'enqueued'],
+    [{ catchUpWindowMs: hourMs }, { catchUpBeyondWindow: true }, 'enqueued'],
+    [{ catchUp: 'all' }, undefined, 'missed'],
+    [{}, { catchUpWindowMs: hourMs }, 'missed'],
+  ] as const)(
+    'of a daily schedule with %j and the patch %j is %s after 90 minutes',
+    async (given, patch, outcome) => {
+      const queue = await tasks.makeQueue();
+      const anchor = new Date(Date.now() - 90 * minuteMs);
+      const specs = [{ everyMs: 24 * hourMs, anchor: anchor.toISOString() }];
+      const name = await schedules.make({ queue, specs, ...given });
+      if (patch !== undefined) await spool.call('PATCH', `/v1/schedules/${name}`, patch);
+      await byHand(spool, 'UPDATE schedules SET tick_at = ?, run_at = ? WHERE name = ?', [
+        anchor,
+        anchor,
+        name,
+      ]);
+      await run();
+      expect(await schedules.outcomes(name)).toEqual([outcome]);
+    },
+  );
 
   it('is bounded in each turn, and goes on until it has caught up', async () => {
     const queue = await tasks.makeQueue();

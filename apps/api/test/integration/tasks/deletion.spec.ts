@@ -52,7 +52,7 @@ const makeMixedThread = async (queue: string, threadId: string) => {
 
 describe('A thread whose members and former members are in every state', () => {
   it('loses only finished and dead tasks to retention, and their counts', async () => {
-    const queue = await here.makeQueue();
+    const queue = await here.makeQueue({ retention: { deadMs: 30 * 86_400_000 } });
     const threadId = freshName('thread');
     const { held, finished, dead, live } = await makeMixedThread(queue, threadId);
     await untilCounts(queue, { inProgress: 1, waiting: 2, dead: 1, completed: 1 });

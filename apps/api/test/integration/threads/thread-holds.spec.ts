@@ -43,6 +43,21 @@ const makeLedger = async (configuration: Parameters<typeof here.makeQueue>[0] = 
   return { queue, threadId, a, b, c };
 };
 
+it('A program cannot release its own hold once a death has replaced it (R23)', async () => {
+  const { queue, threadId, a } = await makeLedger({ onDeath: 'hold' });
+  const deposit = await here.takeOne(queue);
+  await here.command(threadId, 'hold', audit);
+  await here.fail([deposit], fatal);
+  const refusal = { status: 409, body: { code: 'conflict', detail: expect.stringContaining('"resolve"') } };
+
+  expect(await spool.call('POST', `/v1/threads/${threadId}/release`, {})).toMatchObject(refusal);
+  expect(await spool.call('POST', '/v1/thread-holds/release', { threadId })).toMatchObject(refusal);
+
+  expect(await elsewhere.dequeue(queue)).toEqual([]);
+  await here.command(threadId, 'resolve', { action: 'retry', deadTaskId: a });
+  expect((await elsewhere.takeOne(queue)).payload).toBe('A');
+});
+
 /** Completes all that is ready; returns the payloads in their order. */
 const drain = async (queue: string): Promise<string> => {
   const tasks = await elsewhere.dequeue(queue, { max: 10 });

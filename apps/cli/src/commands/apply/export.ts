@@ -1,5 +1,5 @@
 import { JsonText } from '@spool/client';
-import { hiddenValue, isObject, queueConfiguration, type Queue } from '@spool/contracts';
+import { hiddenValue, isObject, type Queue, queueConfiguration, withShortRetention } from '@spool/contracts';
 import type { Command } from 'commander';
 import { Document, visit, type ScalarTag } from 'yaml';
 import { readAll, subcommand } from '../../arguments.js';
@@ -12,7 +12,7 @@ import { hasRedactedValue, scheduleEntry, settingsOf } from '../schedules/schedu
 const queueDefaults = queueConfiguration.parse({});
 
 const queueEntry = (queue: Queue): Record<string, unknown> => {
-  const { backoff, retention, ...others } = configurationOf(queue);
+  const { backoff, retention, ...others } = withShortRetention(configurationOf(queue));
   // The default of `maxMs` follows `initialMs`.
   const usualMaxMs = queueConfiguration.safeParse({ backoff: { initialMs: backoff.initialMs } }).data?.backoff
     .maxMs;
@@ -21,7 +21,7 @@ const queueEntry = (queue: Queue): Record<string, unknown> => {
     // Elsewhere the push would get a random secret, and its receiver would refuse every task.
     push: others.push && { ...others.push, secret: hiddenValue },
     backoff: withoutDefaults(backoff, { ...queueDefaults.backoff, maxMs: usualMaxMs }),
-    retention: withoutDefaults(retention, queueDefaults.retention),
+    retention: withoutDefaults(retention, { completedMs: queueDefaults.retention.completedMs }),
   };
   return withoutDefaults(short, { ...queueDefaults, backoff: {}, retention: {} });
 };

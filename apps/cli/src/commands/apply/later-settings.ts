@@ -1,15 +1,15 @@
 /** A newer Spool has settings that this release does not know. A PUT would reset them, so they are changed with a PATCH. */
 import {
   isObject,
-  queueConfiguration,
-  queueDetail,
-  schedule as scheduleSchema,
-  scheduleConfiguration,
-  splitUnknown,
   type Queue,
+  queueConfiguration,
   type QueueConfiguration,
+  queueDetail,
   type Schedule,
+  schedule as scheduleSchema,
   type ScheduleConfigurationInput,
+  scheduleSettings,
+  splitUnknown,
 } from '@spool/contracts';
 import type { z } from 'zod';
 import { differs } from './changes.js';
@@ -26,7 +26,7 @@ const unknownOf = (value: Members, response: z.ZodObject, configuration: z.ZodOb
 export const unknownOfQueue = (queue: Queue): string[] => unknownOf(queue, queueDetail, queueConfiguration);
 
 export const unknownOfSchedule = (schedule: Schedule): string[] =>
-  unknownOf(schedule, scheduleSchema, scheduleConfiguration);
+  unknownOf(schedule, scheduleSchema, scheduleSettings);
 
 export const describeUnknown = (paths: readonly string[]): string =>
   `Spool is newer than this command, which does not know ${paths.join(', ')}.`;

@@ -47,7 +47,7 @@ interface EnqueueOptions extends NumberOptions {
   readonly dedupPrefix?: string;
   readonly join?: JoinRequest['task'];
   readonly joinName?: string;
-  readonly waitForDead?: true;
+  readonly waitForDead?: boolean;
   readonly batch: number;
   readonly skip: number;
   readonly keepGoing?: true;
@@ -92,7 +92,7 @@ const checkOptions = (payloads: readonly string[], options: EnqueueOptions): voi
   if (options.threadFrom !== undefined && options.rows !== true)
     throw usageError('--thread-from needs --rows.');
   if ((options.joinName ?? options.waitForDead) !== undefined && options.join === undefined)
-    throw usageError('--join-name and --wait-for-dead need --join.');
+    throw usageError('--join-name and --[no-]wait-for-dead need --join.');
 };
 
 const itemsOf = ({ bytes }: Source, options: EnqueueOptions, remarks: Remarks): Input['items'] => {
@@ -249,7 +249,8 @@ export const addEnqueue = (program: Command): void => {
         .conflicts(['batch', 'keepGoing']),
     )
     .option('--join-name <name>', 'with --join: the name of the join')
-    .option('--wait-for-dead', 'with --join: a dead task keeps the join open')
+    .option('--wait-for-dead', 'with --join: a dead task keeps the join open (the default)')
+    .option('--no-wait-for-dead', 'with --join: a dead task counts as ended')
     .option('--batch <number>', 'the max number of tasks per request', wholeNumberArgument, limits.batchItems)
     .option('--skip <number>', 'skip this many lines at the start of the input', wholeNumberArgument, 0)
     .option('--keep-going', 'report invalid lines and enqueue the others')

@@ -1,15 +1,16 @@
 import {
   hiddenValue,
   isObject,
+  type Queue,
   queueConfiguration,
+  type QueueConfiguration,
   queueName,
+  type QueuePush,
+  type QueuePushRequest,
   settingsOfQueue,
   splitUnknown,
   withoutUnusedSettings,
-  type Queue,
-  type QueueConfiguration,
-  type QueuePush,
-  type QueuePushRequest,
+  withShortRetention,
 } from '@spool/contracts';
 import type { CommandContext } from '../../context.js';
 import type { ApplyCheck } from '../apply/apply-check.js';
@@ -27,6 +28,9 @@ export const configurationOf = (queue: Queue): QueueConfiguration => {
   const { known } = splitUnknown(queueConfiguration, settingsOfQueue(queue));
   return queueConfiguration.safeParse(known).data ?? (known as QueueConfiguration);
 };
+
+const requestOf = (wanted: QueueConfiguration) =>
+  withShortRetention({ ...withoutUnusedSettings(wanted), retention: wanted.retention });
 
 const withoutSecrets = (
   { secret = hiddenValue, ...push }: QueuePushRequest,
@@ -173,7 +177,7 @@ export class QueueApply {
       chainOf(name, this.result).filter((target) => this.result.has(target)),
     );
     const { warnings, unchangedSecrets } = await check.ask(describe, () =>
-      queues.check(name, { configuration: withoutUnusedSettings(wanted), assumedQueues }),
+      queues.check(name, { configuration: requestOf(wanted), assumedQueues }),
     );
     for (const warning of warnings) check.warn(describe([], warning));
     const settings =
@@ -185,7 +189,7 @@ export class QueueApply {
     const patch = present === undefined ? null : patchOfNewer(present, wanted, describe, check);
     const run = () =>
       present === undefined || patch === null
-        ? queues.put(name, withoutUnusedSettings(wanted), { condition })
+        ? queues.put(name, requestOf(wanted), { condition })
         : queues.patch(name, patch, onlyVersion(present.version));
     return [{ kind: 'queue', name, change: present === undefined ? 'create' : 'replace', settings, run }];
   }

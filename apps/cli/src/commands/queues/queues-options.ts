@@ -20,7 +20,7 @@ export interface QueueOptions {
   readonly deadLetter?: string;
   readonly forwardTo?: string;
   readonly keepCompleted?: number;
-  readonly keepDead?: number;
+  readonly keepDead?: number | 'forever';
   readonly keepCancelled?: number;
   readonly dedupWindow?: number;
   readonly ttl?: number | 'none';
@@ -44,6 +44,9 @@ type Rate = NonNullable<QueueLimits['rate']>;
 const slotsArgument = (text: string): number | 'none' => (text === 'none' ? text : wholeNumberArgument(text));
 
 const ttlArgument = (text: string): number | 'none' => (text === 'none' ? text : durationArgument(text));
+
+const keepDeadArgument = (text: string): number | 'forever' =>
+  text === 'forever' ? text : durationArgument(text);
 
 export const rateArgument = (text: string): Rate => {
   const [, tasks, window, burst = '0'] = /^(\d+)\/(\w+)(?:\+(\d+))?$/.exec(text) ?? [];
@@ -87,7 +90,11 @@ const withTaskOptions = (command: Command): Command =>
     )
     .option('--forward-to <queue>', 'with --dead-letter forward: the queue that receives dead tasks')
     .option('--keep-completed <duration>', 'the retention of completed tasks', durationArgument)
-    .option('--keep-dead <duration>', 'the retention of dead tasks', durationArgument)
+    .option(
+      '--keep-dead <duration>',
+      'the retention of dead tasks; forever keeps them until a restart or deletion',
+      keepDeadArgument,
+    )
     .option('--keep-cancelled <duration>', 'the retention of cancelled tasks', durationArgument)
     .option('--dedup-window <duration>', 'how long Spool remembers a dedup key', durationArgument)
     .option('--ttl <duration>', 'the time to live of new tasks; none removes it', ttlArgument)
@@ -181,7 +188,7 @@ const configurationOf = (file: Settings, options: QueueOptions): QueuePatch => {
   const deadLetter = { mode: options.deadLetter, queue: options.forwardTo };
   const retention = {
     completedMs: options.keepCompleted,
-    deadMs: options.keepDead,
+    ...(options.keepDead === 'forever' ? { keepDead: true } : { deadMs: options.keepDead }),
     cancelledMs: options.keepCancelled,
   };
   const settings = {

@@ -138,7 +138,8 @@ export const settingDetails = (queue: Queue): Detail[] => {
       deadLetter.queue === undefined ? deadLetter.mode : `${deadLetter.mode} to ${deadLetter.queue}`,
     ],
     ['keeps completed', formatDuration(queue.retention.completedMs)],
-    ['keeps dead', formatDuration(queue.retention.deadMs)],
+    ['keeps dead', queue.retention.keepDead === true ? 'forever' : formatDuration(queue.retention.deadMs)],
+    ['keeps restarted', formatDuration(queue.retention.deadMs)],
     ['keeps cancelled', formatDuration(queue.retention.cancelledMs ?? queue.retention.deadMs)],
     ['dedup window', formatDuration(queue.dedupWindowMs)],
     // An older service has neither setting.

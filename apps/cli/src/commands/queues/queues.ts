@@ -42,8 +42,13 @@ const addConfigurationCommands = (queues: Command): void => {
     .action(
       withContext(async (context, name: string, options: QueueOptions & { readonly replace?: true }) => {
         const condition = options.replace === true ? {} : { condition: { onlyCreate: true } as const };
+        // Without any setting, `put` would keep an existing queue, so this names one default.
         const put = (configuration: QueuePatch) =>
-          context.client.queues.put(name, configuration as Partial<QueueConfiguration>, condition);
+          context.client.queues.put(
+            name,
+            { lookahead: 0, ...(configuration as Partial<QueueConfiguration>) },
+            condition,
+          );
         await showQueue(context, await configure(options, put));
       }),
     );

@@ -1,4 +1,9 @@
-import { queueConfiguration, type QueueConfiguration, type Schedule } from '@spool/contracts';
+import {
+  type QueueConfiguration,
+  queueConfiguration,
+  type Schedule,
+  withShortCatchUp,
+} from '@spool/contracts';
 import type { CommandContext } from '../../context.js';
 import type { ApplyCheck } from '../apply/apply-check.js';
 import type { Step } from '../apply/changes.js';
@@ -80,7 +85,7 @@ export class ScheduleApply {
       );
     const { warnings, unchangedSecrets } = await this.check.ask(describe, () =>
       this.context.client.schedules.check(name, {
-        configuration: settings,
+        configuration: withShortCatchUp(settings),
         // Spool has stored a scope that this release does not know, so nothing needs to be assumed.
         assumedThreadScope: queueConfiguration.shape.threadScope.safeParse(queue.threadScope).data,
       }),
@@ -102,7 +107,7 @@ export class ScheduleApply {
       present === undefined ? { onlyCreate: true as const } : { onlyVersion: present.version };
     const { warnings } =
       present === undefined || unknownOfSchedule(present).length === 0
-        ? await schedules.put(name, schedule.settings, { condition })
+        ? await schedules.put(name, withShortCatchUp(schedule.settings), { condition })
         : await schedules.patch(
             name,
             schedulePatchOf(settingsOf(present), schedule.settings),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Schedule } from '@spool/contracts';
 import { ApplyFile } from '../apply/apply-file.js';
-import { changesBetween, readSchedules } from './schedules-file.js';
+import { changesBetween, readSchedules, scheduleEntry, settingsOf } from './schedules-file.js';
 
 const read = (text: string, name: string) => {
   const parsed = new ApplyFile(text, name, ['schedules']);
@@ -35,6 +35,7 @@ const present: Schedule = {
   overlap: 'skip',
   catchUp: 'all',
   catchUpWindowMs: 3_600_000,
+  catchUpBeyondWindow: true,
   paused: true,
   note: 'repairs',
   version: 3,
@@ -63,6 +64,20 @@ describe('A file of schedules', () => {
 
   it('does not differ by defaults, the form of times, the order of members or a pause', () => {
     expect(namesOf([present])).toEqual([]);
+  });
+
+  it('differs by the catching up beyond the window, which an export keeps', () => {
+    const within = { ...present, catchUpBeyondWindow: undefined };
+    expect(namesOf([within])).toEqual(['replace nightly-report catchUpBeyondWindow']);
+    expect(namesOf([present], false, `${file}    catchUp: all\n`)).toEqual([
+      'replace nightly-report catchUpBeyondWindow',
+    ]);
+    for (const schedule of [present, within, { ...present, catchUpWindowMs: 60_000 }]) {
+      const exported = JSON.stringify({
+        schedules: { 'nightly-report': scheduleEntry(settingsOf(schedule)) },
+      });
+      expect(namesOf([schedule], false, exported)).toEqual([]);
+    }
   });
 
   it('differs by a pause that it mentions', () => {

@@ -1,10 +1,12 @@
 import {
-  scheduleConfiguration,
-  scheduleName,
-  splitUnknown,
   type Schedule,
+  scheduleConfiguration,
   type ScheduleConfiguration,
   type ScheduleConfigurationInput,
+  scheduleName,
+  scheduleSettings,
+  splitUnknown,
+  withShortCatchUp,
 } from '@spool/contracts';
 import { exactNumbersIn, parseExact, prepareTask } from '../../exact-numbers.js';
 import type { ApplyFile, Entry } from '../apply/apply-file.js';
@@ -26,7 +28,7 @@ export const isNoteIgnored = (
   present: Schedule | undefined,
 ): boolean => typeof note === 'string' && !(paused ?? present?.paused ?? false);
 
-const settingNames = scheduleConfiguration.keyof().options;
+const settingNames = scheduleSettings.keyof().options;
 
 const isoTime = (ms: number): string => new Date(ms).toISOString();
 const isoTimeOrNull = (ms: number | null): string | null => (ms === null ? null : isoTime(ms));
@@ -36,6 +38,8 @@ const toInput = (configuration: ScheduleConfiguration): ScheduleConfigurationInp
   const { task, specs, startAt, endAt, ...others } = configuration;
   const payload = parseExact(task.payload);
   return {
+    // A member without a value would not be compared.
+    catchUpBeyondWindow: false,
     ...others,
     // A patch removes a limit key by storing null.
     task: { ...task, limitKey: task.limitKey ?? undefined, payload },
@@ -57,7 +61,7 @@ const {
   task: taskDefaults,
   specs: __,
   ...scheduleDefaults
-} = scheduleConfiguration.parse({
+} = scheduleSettings.parse({
   queue: 'any',
   task: { payload: null },
   specs: [{ cron: '@daily' }],
@@ -76,7 +80,7 @@ export const scheduleEntry = ({
     queue,
     ...(exactNumbersIn(payload).size > 0 && { [exactSetting]: true }),
     task: { ...withoutDefaults(attributes, taskDefaults), payload },
-    ...withoutDefaults(others, scheduleDefaults),
+    ...withoutDefaults(withShortCatchUp(others), scheduleDefaults),
   };
 };
 

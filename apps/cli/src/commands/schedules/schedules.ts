@@ -48,7 +48,10 @@ const showSchedule = async ({ output }: CommandContext, schedule: Schedule): Pro
     ['to', formatTime(schedule.endAt)],
     ['jitter', schedule.jitterMs === 0 ? null : formatDuration(schedule.jitterMs)],
     ['overlap', schedule.overlap],
-    ['catch-up', `${schedule.catchUp} within ${formatDuration(schedule.catchUpWindowMs)}`],
+    [
+      'catch-up',
+      `${schedule.catchUp} within ${formatDuration(schedule.catchUpWindowMs)}${schedule.catchUpBeyondWindow === true && schedule.catchUp !== 'none' ? ', or else the latest' : ''}`,
+    ],
     ['type', task.type],
     ['thread', task.threadId],
     ['payload', jsonOf(task.payload)],

@@ -122,7 +122,7 @@ final class Declarer {
       return differences(pointer, object.members(), stored);
     }
     if (wanted instanceof Map<?, ?> group && stored instanceof Json object) {
-      return group.entrySet().stream()
+      return withImplied(group).entrySet().stream()
           .flatMap(
               member ->
                   differences(
@@ -140,6 +140,18 @@ final class Declarer {
     return isSame(wanted, stored) ? Stream.empty() : Stream.of(pointer);
   }
 
+  /** Naming one of these settings turns another setting off, unless that is named too. */
+  private static Map<Object, Object> withImplied(Map<?, ?> wanted) {
+    Map<Object, Object> all = new LinkedHashMap<>(wanted);
+    if (wanted.containsKey("deadMs")) {
+      all.putIfAbsent("keepDead", false);
+    }
+    if (wanted.containsKey("catchUp") || wanted.containsKey("catchUpWindowMs")) {
+      all.putIfAbsent("catchUpBeyondWindow", false);
+    }
+    return all;
+  }
+
   private static boolean isSame(Object wanted, @Nullable Object stored) {
     if (wanted instanceof Instant time && stored instanceof String text) {
       return time.equals(Instant.parse(text));
@@ -147,8 +159,9 @@ final class Declarer {
     if (wanted instanceof Number number && stored instanceof Number other) {
       return number.doubleValue() == other.doubleValue();
     }
+    // Spool's responses leave out empty lists, and some settings that are false.
     return stored == null
-        ? wanted.equals(List.of())
+        ? wanted.equals(List.of()) || wanted.equals(false)
         : Json.write(wanted).equals(Json.write(stored));
   }
 

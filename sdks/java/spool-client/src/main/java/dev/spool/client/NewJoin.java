@@ -32,7 +32,7 @@ public final class NewJoin {
     return new NewJoin(finalTask, queue, options.copy().put("name", Checks.label("name", name)));
   }
 
-  /** With true, the final task also waits while a task of the join is dead. */
+  /** With false, a dead task counts as ended. By default, the final task waits for it. */
   public NewJoin withWaitForDead(boolean wait) {
     return new NewJoin(finalTask, queue, options.copy().put("waitForDead", wait));
   }

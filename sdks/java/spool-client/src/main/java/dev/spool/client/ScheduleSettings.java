@@ -115,6 +115,11 @@ public final class ScheduleSettings {
     return with("catchUpWindowMs", window);
   }
 
+  /** Runs the latest missed time however late. That is the default, unless a catch-up or its window is set. */
+  public ScheduleSettings withCatchUpBeyondWindow(boolean beyondWindow) {
+    return with("catchUpBeyondWindow", beyondWindow);
+  }
+
   Json encode(String name, Codec codec) {
     Checks.require(
         !options.list("specs", Json.class).isEmpty(),

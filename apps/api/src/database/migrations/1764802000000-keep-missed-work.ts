@@ -1,0 +1,26 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+const flags = [
+  ['queues', 'keeps_dead'],
+  ['schedules', 'catches_up_beyond_window'],
+] as const;
+
+/**
+ * Adds the settings `retention.keepDead` and `catchUpBeyondWindow`, which are off for stored queues and schedules. They
+ * are columns, because a replica that does not know a member of `configuration` refuses every patch of that row.
+ */
+export class KeepMissedWork1764802000000 implements MigrationInterface {
+  readonly name = 'KeepMissedWork1764802000000';
+
+  async up(runner: QueryRunner): Promise<void> {
+    for (const [table, column] of flags)
+      if (!(await runner.hasColumn(table, column)))
+        await runner.query(`ALTER TABLE ${table} ADD COLUMN ${column} TINYINT NOT NULL DEFAULT 0`);
+  }
+
+  async down(runner: QueryRunner): Promise<void> {
+    for (const [table, column] of flags)
+      if (await runner.hasColumn(table, column))
+        await runner.query(`ALTER TABLE ${table} DROP COLUMN ${column}`);
+  }
+}
