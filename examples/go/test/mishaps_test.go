@@ -407,6 +407,27 @@ func TestClientStaysUnderThePathOfItsAddress(t *testing.T) {
 	}
 }
 
+func TestReleasesAfterGracePeriodWhateverHandlerReturns(t *testing.T) {
+	s := newStage(t)
+	endings := map[string]spool.Handler{"nothing": returning(nil, nil), "result": returning(1, nil), "error": returning(nil, io.EOF)}
+	var started atomic.Int32
+	_, stop := s.start(spool.Config{GracePeriod: time.Millisecond, Fallback: func(ctx context.Context, task *spool.Task) (any, error) {
+		started.Add(1)
+		<-ctx.Done()
+		return endings[task.Type](ctx, task)
+	}})
+	ids := map[string]string{}
+	for name := range endings {
+		ids[name] = s.enqueue(spool.NewTask{Type: name})
+	}
+	s.until(func() bool { return started.Load() == 3 })
+	s.check(stop() == nil)
+	for name, id := range ids {
+		task := s.read(id, 0)
+		s.check(task.State == "ENQUEUED" && task.Attempt == 0, name, task)
+	}
+}
+
 func TestClosesStalledHandshake(t *testing.T) {
 	s := newStage(t)
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
