@@ -11,15 +11,7 @@ export class RepeatableOption<Values> extends Option {
 }
 
 /** An empty value of any other option is most likely an unset shell variable, and would widen a filter. */
-const mayBeEmpty = new Set([
-  '--reason',
-  '--note',
-  '--description',
-  '--message',
-  '--join-name',
-  '--cursor',
-  '--dedup-prefix',
-]);
+const mayBeEmpty = new Set(['--reason', '--note', '--description', '--message', '--join-name', '--cursor']);
 
 const checkValues = (command: Command): void => {
   for (const option of command.options.filter(({ required }) => required)) {
@@ -48,9 +40,11 @@ const refuseOptionsAsValues = (command: Command, given: readonly string[]): void
     if (option?.required !== true) continue;
     place += 1;
     const value = given[place] ?? '';
-    if (optionNamed(value.replace(/^(--[^=]+)=.*/s, '$1')) !== undefined)
+    // A free text would also swallow a misspelt option, such as --dryrun. An id may begin with two dashes.
+    const isMisspelt = mayBeEmpty.has(option.long ?? '') && /^--[a-z][a-z-]*$/.test(value);
+    if (isMisspelt || optionNamed(value.replace(/^(--[^=]+)=.*/s, '$1')) !== undefined)
       throw usageError(
-        `${option.long} has no value, because ${value} is an option. If that is the value, write ${option.long}=${value}`,
+        `${option.long} has no value, because ${value} is written like an option. If that is the value, write ${option.long}=${value}`,
       );
   }
 };

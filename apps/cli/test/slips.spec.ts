@@ -13,7 +13,8 @@ const payloadsIn = async (queue: string) =>
 describe('An option', () => {
   it.each([
     ['bulk erase --tag a --reason --dry-run --yes', '--reason has no value'],
-    ['bulk erase --tag a --reason --json --dry-run --yes', 'because --json is an option'],
+    ['bulk erase --tag a --reason --json --dry-run --yes', 'because --json is written like an option'],
+    ['bulk erase --tag a --reason --dryrun --yes', 'because --dryrun is written like an option'],
     ['bulk erase --tag a --reason --max-count=0 --yes', '--reason has no value'],
     ['bulk erase --tag a --reason -y --yes', '--reason has no value'],
     ['bulk cancel --tag b --tag a --yes', '--tag takes one value'],

@@ -8,9 +8,9 @@ import { builtInClassOf, isRecord } from './json.js';
 /** The fields in which validators, HTTP APIs and result types say what has failed, and where. */
 const reasonFields = [
   ['property', 'field', 'path', 'instancePath'],
-  ['message', 'msg', 'errorMessage', 'reason', 'detail', 'constraints'],
+  ['message', 'msg', 'errorMessage', 'error_description', 'reason', 'detail', 'constraints'],
   ['type', '_tag', 'code', 'errorCode', 'status', 'statusCode'],
-  ['error', 'errors', 'issues', 'children', 'cause'],
+  ['error', 'errors', 'formErrors', 'fieldErrors', 'issues', 'children', 'cause'],
 ].flat();
 
 export const leftOut = '[left out]';
@@ -123,6 +123,9 @@ const fieldNamesOf = (data: object): string[] => {
   return isRecord(json) ? Object.keys(json).slice(0, maxMembers) : [];
 };
 
+const isListOfTexts = (value: unknown): boolean =>
+  Array.isArray(value) && value.every((item) => typeof item === 'string');
+
 const reasonIn = (name: string, value: unknown, walk: Walk): unknown => {
   // A step in a path of Valibot holds the whole input beside its `key`.
   if (name === 'path' && Array.isArray(value))
@@ -130,8 +133,13 @@ const reasonIn = (name: string, value: unknown, walk: Walk): unknown => {
       itemsOf(value).map((step) => memberOf(step, 'key') ?? step),
       walk,
     );
-  // The texts of class-validator stand under the names of its rules.
-  if (name === 'constraints' && isRecord(value))
+  // The texts of class-validator stand under the names of its rules, and those of Zod or Rails under the names of fields.
+  const isByField =
+    ['errors', 'fieldErrors'].includes(name) &&
+    isRecord(value) &&
+    !Array.isArray(value) &&
+    Object.values(value).every(isListOfTexts);
+  if (isRecord(value) && (name === 'constraints' || isByField))
     return Object.fromEntries(fieldNamesOf(value).map((rule) => [rule, reduce(memberOf(value, rule), walk)]));
   return reduce(value, walk);
 };

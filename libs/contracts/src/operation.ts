@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { deadFilterText } from './dead-search.js';
 import { deadTaskFilter } from './dead-task.js';
 import { describedEnum } from './descriptions.js';
 import { headline, rootCause, sharedText } from './listed-error.js';
@@ -159,14 +158,7 @@ export const filterNames: Readonly<Record<OperationSubject, readonly string[]>> 
  * `retry-now` selects the matching tasks that have failed, with the other failed members of their threads (R30).
  * `erase` selects tasks in every state by the time of their enqueue, with their restarts and forwarded copies (R32).
  */
-export const operationFilter = z.strictObject({
-  ...deadTaskSelection.shape,
-  ...liveTaskFilter.shape,
-  // In a list, an empty search shows everything. Here it would widen a change, as an unset variable can cause.
-  q: deadFilterText
-    .refine((text) => text.trim() !== '', 'The search is empty. Name what it should find, or leave "q" out.')
-    .optional(),
-});
+export const operationFilter = z.strictObject({ ...deadTaskSelection.shape, ...liveTaskFilter.shape });
 export type OperationFilter = z.output<typeof operationFilter>;
 
 /** Whether a filter leaves nothing out. A part such as `state:dead` or `queue:*` names nothing. */

@@ -17,9 +17,9 @@ const startWaitMs = 5_000;
 const retryDelayMs = 1_000;
 
 /** The client for declarations. A change goes to Nest's log, unless the module has a `logger`. */
-export const declaringClient = (client: SpoolClient, options: SpoolModuleOptions): SpoolClient =>
+export const declaringClient = (client: SpoolClient, options?: SpoolModuleOptions): SpoolClient =>
   client.child({
-    logger: ('logger' in options ? options.logger : undefined) ?? loggerOf('SpoolDeclarations'),
+    logger: (options && 'logger' in options ? options.logger : undefined) ?? loggerOf('SpoolDeclarations'),
   });
 
 /** Applies the option `declare` at the start. If Spool is down, the application starts, and this keeps trying. */

@@ -24,8 +24,9 @@ const anyJobs = defineJobs({}, { validate: 'none' });
 
 const queueProvider = ({ name, jobs = anyJobs, configuration }: QueueRegistration): Provider => ({
   provide: getQueueToken(name),
-  inject: [SpoolClient, optionsToken],
-  useFactory: async (client: SpoolClient, options: SpoolModuleOptions) => {
+  // A test can provide a client without `forRoot`.
+  inject: [SpoolClient, { token: optionsToken, optional: true }],
+  useFactory: async (client: SpoolClient, options?: SpoolModuleOptions) => {
     if (configuration !== undefined)
       await declaringClient(client, options).declare({ queues: { [name]: configuration } });
     return jobs.queue(client, name);

@@ -212,6 +212,33 @@ def test_fails_only_when_all_futures_of_a_list_have_ended():
     assert ended == [20]
 
 
+def test_runs_the_coroutines_of_a_list():
+    async def invert(number):
+        return 1 / number
+
+    assert run(lambda task: [invert(2), invert(4)]) == [0.5, 0.25]
+    with pytest.raises(ZeroDivisionError):
+        run(lambda task: [invert(2), invert(0)])
+
+
+def test_completes_a_list_with_a_future_that_the_handler_has_cancelled():
+    async def handler(task):
+        winner, loser = (asyncio.create_task(asyncio.sleep(seconds, 7)) for seconds in (0, 60))
+        await winner
+        loser.cancel()
+        await asyncio.wait([loser])
+        return [winner, loser]
+
+    assert run(handler) == [7, None]
+
+
+@pytest.mark.parametrize("status", [204, 303, 304])
+def test_completes_a_returned_response_of_a_success(status):
+    returned = []
+    run(lambda task: returned.append(status) or httpx.Response(status))
+    assert returned == [status]
+
+
 @forms
 def test_fails_a_returned_response_without_its_secrets(form):
     request = httpx.Request("GET", "https://partner.example/?key=hunter2")

@@ -9,8 +9,8 @@ const leavesOf = (value: unknown, path = ''): string[] =>
     : [`${path} ${writeExact(value)}`];
 
 /**
- * Whether a list has as many items as before, and no edited item shares more values with the former content of another
- * edited item than with its own. The work grows with the square of the edited items, so too many count as moved.
+ * Whether a list has as many items as before, and each edited item still resembles its own former content more than that
+ * of any other edited item. The work grows with the square of the edited items, so too many count as moved.
  */
 export const keepsPlaces = (before: readonly unknown[], after: readonly unknown[]): boolean => {
   if (before.length !== after.length) return false;
@@ -18,9 +18,10 @@ export const keepsPlaces = (before: readonly unknown[], after: readonly unknown[
     .map((item, index) => ({ was: new Set(leavesOf(before[index])), is: leavesOf(item) }))
     .filter(({ was, is }) => was.size !== is.length || is.some((leaf) => !was.has(leaf)));
   if (edited.length > limits.editedRedactedItems) return false;
-  return edited.every(({ was, is }) => {
-    const sharedWith = (leaves: ReadonlySet<string>): number => is.filter((leaf) => leaves.has(leaf)).length;
-    const own = sharedWith(was);
-    return edited.every((other) => sharedWith(other.was) <= own);
-  });
+  return edited.every(({ was, is }) =>
+    edited.every((other) => {
+      const taken = is.filter((leaf) => other.was.has(leaf) && !was.has(leaf)).length;
+      return taken === 0 || taken < is.filter((leaf) => was.has(leaf) && !other.was.has(leaf)).length;
+    }),
+  );
 };

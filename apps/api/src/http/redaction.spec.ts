@@ -72,6 +72,7 @@ describe('A list with placeholders', () => {
     ['added', [a, b, c, { name: 'N', iban: 'new' }]],
     ['removed and added', [b, c, { name: 'N', iban: 'new' }]],
     ['moved', [b, a, c]],
+    ['removed, edited and added', [{ ...b, count: a.count }, { name: 'N', iban: 'new' }, c]],
     ['moved and edited', [{ ...b, count: 8 }, { ...a, count: 9 }, c]],
   ])('is refused if items were %s', async (_, items) => {
     await expect(edit(items)).rejects.toMatchObject(refusalAt('/payload/items'));
@@ -79,7 +80,7 @@ describe('A list with placeholders', () => {
 
   it.each([
     ['one value', [a, { ...b, name: 'Bea' }, c]],
-    ['a value to that of another item', [{ ...a, count: 2 }, { ...b, count: 3 }, c]],
+    ['a value to that of another item', [{ ...a, count: b.count }, b, c]],
     ['every item', [a, b, c].map((item) => ({ ...item, currency: 'EUR' }))],
     ['a hidden value', [a, { ...b, iban: 'new' }, c]],
     ['everything, with real values', [{ ...c, iban: 'new' }]],

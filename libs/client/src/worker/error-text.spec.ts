@@ -33,6 +33,17 @@ describe('Data that is no error', () => {
     ['a list', [{ message: 'taken', value: 'x' }, row], '[{"message":"taken","value":…},{"password":…}]'],
     ['bytes', { message: Buffer.from('hunter2'), code: 1 }, '{"message":…,"code":1}'],
     ['a URL', { message: 'No mysql://app:hunter2@db' }, '{"message":"No mysql://app:***@db"}'],
+    ['texts by field', { errors: { email: ['is invalid'] } }, '{"errors":{"email":["is invalid"]}}'],
+    [
+      'a flattened error of Zod',
+      { formErrors: [], fieldErrors: { a: ['No'] } },
+      '{"formErrors":[],"fieldErrors":{"a":["No"]}}',
+    ],
+    [
+      'an error of OAuth',
+      { error: 'a', error_description: 'Revoked' },
+      '{"error_description":"Revoked","error":"a"}',
+    ],
     [
       'constraints',
       { property: 'email', constraints: { isEmail: 'is invalid' }, value: 'x' },

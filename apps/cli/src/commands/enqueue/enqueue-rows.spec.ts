@@ -56,6 +56,7 @@ describe('The rows of CSV as payloads', () => {
     ],
     ['name;city;sum\nAnn;Ulm;1.200,10 €\nBob;Hof;-0,10 €\nSumme;;1.200,00 €\n;;\n', '4: .*totals'],
     ['name,sum\nAnn,"$1,200.10"\nBob,$5\n,"$1,205.10"', '4: .*totals'],
+    ['name,sum\nAnn,10\nBob,25\nTotal,35\n', '4: .*totals'],
     ['name,sum\nAnn,4\nBob,5\n,9\nname,sum\nCid,1\n', '4: .*totals'],
     ['id,name,city,sum,note\n,,,$,\n1,Ann,Ulm,12.50,a\n', '2: .*units'],
     ['area,weight\nm2,[kg]\n1,2\n3,\n', '2: .*units'],

@@ -21,6 +21,8 @@ const valuesOf = (cell: string): readonly [number, number] | null => {
   return [sign * Number(withPoint), sign * Number(withComma)];
 };
 
+/** In a narrow table, the label and the sum fill every column. */
+const totalLabel = /^(?:(?:grand )?totals?|sum):?$/i;
 /** Such as `$`, `kg`, `[km/h]` or `m2`. */
 const unit = /^\D{1,12}(?:[23][)\]]?)?$/;
 /** How many rows below a row of units must show that its columns have numbers. */
@@ -81,7 +83,7 @@ export class SummaryRows {
     const name = this.names[this.#summedPlace(this.#totals)] ?? '';
     yield refused(
       this.#totals,
-      `It looks like a row of totals, because it has the sum of the column ${name.trim()} and leaves other columns empty. Remove it. If it is a task, move it up.`,
+      `It looks like a row of totals, because it has the sum of the column ${name.trim()}. Remove it. If it is a task, move it up.`,
     );
   }
 
@@ -133,7 +135,7 @@ export class SummaryRows {
     const hasGap = this.#columns.some(
       ({ filled }, place) => row.cells[place] === '' && filled * 2 > this.#count,
     );
-    return hasGap && this.#summedPlace(row) !== -1;
+    return (hasGap || row.cells.some((cell) => totalLabel.test(cell))) && this.#summedPlace(row) !== -1;
   }
 
   #summedPlace({ cells }: DataRow): number {

@@ -20,6 +20,12 @@ describe('The text of an error', () => {
       String.raw`{"u":"https:\/\/h?a=***\u0026key=***\n"}`,
     ],
     ['<a>/x?a=1&amp;key=S3</a>', '<a>/x?a=***&amp;key=***</a>'],
+    ['https://h/#access_token=S3&a=1', 'https://h/#access_token=***&a=***'],
+    ['jdbc:sqlserver://db;user=app;password=S3', 'jdbc:sqlserver://db;user=app;password=***'],
+    [
+      "Failed query: x\n  params: [ 'a' ],\n  cause: error: duplicate",
+      'Failed query: x\n  params: ***\n  cause: error: duplicate',
+    ],
     ['jdbc:mysql://app:pw@db/x?password=S3', 'jdbc:mysql://app:***@db/x?password=***'],
     ['请求https://h?key=S3，失败', '请求https://h?key=***，失败'],
     ['    at run (file:///a.mjs?t=17:10:5)', '    at run (file:///a.mjs?t=***:10:5)'],

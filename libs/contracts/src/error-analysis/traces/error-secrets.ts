@@ -5,10 +5,10 @@ import { maskUrlPasswords } from './url-passwords.js';
 /**
  * A parameter of a query, also in a relative URL. Each is matched by itself, because a blank in one value must not
  * reveal the next. HTML and JSON escape the `&`, and PHP escapes slashes. Chinese and Japanese texts have no blank after
- * a URL.
+ * a URL. OAuth puts tokens behind a `#`, and JDBC a password behind a `;`.
  */
 const queryParameter =
-  /((?:[?&](?:amp;)?|\\u0026)[\w.%$~:+[\]-]{1,100}=)((?:[^\s&"<>`\\\u3000-\u303f\uff00-\uffef]|\\\/)*)/g;
+  /((?:[?&](?:amp;)?|\\u0026|#(?=\w{0,20}token=)|;(?=[Pp]assword=))[\w.%$~:+[\]-]{1,100}=)((?:[^\s&"<>`\\\u3000-\u303f\uff00-\uffef]|\\\/)*)/g;
 /** What follows a URL without a blank: the position in a stack frame, quotes, brackets and punctuation. */
 const afterUrl = /(?::\d{1,7}:\d{1,7})?[')\]},.:;]{0,8}$/;
 
@@ -19,7 +19,7 @@ const maskParameter = (_whole: string, start: string, value: string): string => 
 };
 
 /** Values can have line breaks, so they reach up to the next frame or cause of a trace. */
-const endOfMessage = String.raw`(?=\n(?: {2,}|\t)at |\nCaused by: |$)`;
+const endOfMessage = String.raw`(?=\n(?: {2,}|\t)at |\n {0,20}(?:Caused by|\[?cause\]?): |$)`;
 const ofSqlAlchemy = /\[parameters: .*/g;
 const ofDrizzle = new RegExp(String.raw`((?:\n|\\n) {0,20}params: )[^]*?${endOfMessage}`, 'g');
 /** The row ends with the last `).` of a line. */

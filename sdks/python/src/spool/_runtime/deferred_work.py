@@ -8,7 +8,7 @@ from concurrent.futures import Future
 from contextlib import AsyncContextDecorator, ContextDecorator, suppress
 from enum import Enum
 from functools import partial
-from types import AsyncGeneratorType, CodeType, GeneratorType
+from types import AsyncGeneratorType, CodeType, CoroutineType, GeneratorType
 
 from .. import _pydantic
 from .cancellation import Cancellation
@@ -60,16 +60,23 @@ async def _outlast(future: Future[object], cancellation: Cancellation) -> object
     return waiting.result()
 
 
-def futures_in(result: object) -> list[Future[object] | asyncio.Future[object]]:
-    """The futures of a collection that stand for the handler's work.
+def _is_work(part: object) -> bool:
+    """Unlike another awaitable, a coroutine that has not started cannot have done its work."""
+    if type(part) is CoroutineType:
+        return inspect.getcoroutinestate(part) == inspect.CORO_CREATED
+    return isinstance(part, Future | asyncio.Future)
+
+
+def futures_in(result: object) -> list[object]:
+    """The futures and coroutines of a collection that stand for the handler's work.
 
     A future that a dict has beside other values may be only a side effect.
     """
     with suppress(Exception):
         parts = list(_parts_of(result, (dict, list, tuple, set)))
-        if not all(isinstance(part, Future | asyncio.Future) for part in parts):
+        if not all(map(_is_work, parts)):
             parts = list(_parts_of(result, (list, tuple, set)))
-        return [part for part in parts if isinstance(part, Future | asyncio.Future)]
+        return list(filter(_is_work, parts))
     return []
 
 
@@ -83,9 +90,17 @@ def _parts_of(result: object, kinds: tuple[type, ...], depth: int = 0) -> Iterat
 
 async def _values_of(result: object, cancellation: Cancellation) -> object:
     """Also waits after a failure, so that no retry starts beside the remaining work."""
-    futures = futures_in(result)
-    if not futures:
+    by_id: dict[int, Future[object] | asyncio.Future[object]] = {}
+    for part in futures_in(result):
+        if isinstance(part, Future | asyncio.Future):
+            by_id[id(part)] = part
+        elif inspect.iscoroutine(part) and id(part) not in by_id:
+            by_id[id(part)] = asyncio.create_task(part)
+    if not by_id:
         return result
+    futures = list(by_id.values())
+    # The handler has cancelled these itself, as it does with the loser of a race.
+    unwanted = {id(f) for f in futures if f.cancelled() or getattr(f, "cancelling", int)()}
     here = [f for f in futures if isinstance(f, asyncio.Future) and not _is_on_another_loop(f)]
     try:
         await asyncio.gather(*(f for f in here if not f.done()), return_exceptions=True)
@@ -94,7 +109,12 @@ async def _values_of(result: object, cancellation: Cancellation) -> object:
             if isinstance(future, Future):
                 with suppress(BaseException):
                     await _outlast(future, cancellation)
-    return _replaced(result, {id(future): future.result() for future in futures if future.done()})
+    values = {
+        key: None if future.cancelled() and id(future) in unwanted else future.result()
+        for key, future in by_id.items()
+        if future.done()
+    }
+    return _replaced(result, values)
 
 
 def _replaced(result: object, values: dict[int, object], depth: int = 0) -> object:

@@ -11,6 +11,8 @@ _STATUSES: dict[tuple[str, str], Callable[[object], int]] = {
     ("urllib3", "HTTPResponse"): attrgetter("status"),
     ("http", "HTTPResponse"): attrgetter("status"),
 }
+# A 303 answers a POST that has succeeded, and a 304 a request that needed no change.
+_SUCCESSES = {*range(200, 300), 303, 304}
 
 
 class ResponseNotOkError(Exception):
@@ -18,14 +20,14 @@ class ResponseNotOkError(Exception):
 
 
 def raise_if_failure(result: object) -> None:
-    """Raises a returned exception, and an error for an HTTP response that is not 2xx."""
+    """Raises a returned exception, and an error for an HTTP response of a failure."""
     # Unlike isinstance, this does not make a lazy proxy load its value.
     classes = type(result).__mro__
     if BaseException in classes and isinstance(result, BaseException):
         raise result
     for kind in classes:
         status_of = _STATUSES.get((str(kind.__module__).partition(".")[0], kind.__name__))
-        if status_of and (status := status_of(result)) and not 200 <= status < 300:
+        if status_of and (status := status_of(result)) and status not in _SUCCESSES:
             raise ResponseNotOkError(
                 f"The handler returned an HTTP response with the status {status}."
             )

@@ -4,7 +4,7 @@ import java.net.http.HttpResponse;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** Fails the attempt of a handler that returns an exception, or a response that is not 2xx. */
+/** Fails the attempt of a handler that returns an exception, or a response of a failure. */
 final class ReturnedFailures {
   /** Names only the status, because the URL and the body of a response can hold secrets. */
   static final class ResponseNotOkException extends RuntimeException {
@@ -21,9 +21,14 @@ final class ReturnedFailures {
     if (result instanceof Throwable thrown) {
       throw thrown instanceof Exception exception ? exception : new ExecutionException(thrown);
     }
-    if (result != null && statusOf(result) instanceof Integer status && status / 100 != 2) {
+    if (result != null && statusOf(result) instanceof Integer status && !isSuccess(status)) {
       throw new ResponseNotOkException(status);
     }
+  }
+
+  /** A 303 answers a POST that has succeeded, and a 304 a request that needed no change. */
+  private static boolean isSuccess(int status) {
+    return status / 100 == 2 || status == 303 || status == 304;
   }
 
   /** By name, because neither OkHttp nor Spring is a dependency. */
