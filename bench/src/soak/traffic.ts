@@ -67,7 +67,10 @@ export class Traffic {
       this.every(1_000, () => this.client().tasks.enqueueBatch(queue, this.newTasks(70))),
       this.every(1_000, () => {
         this.enqueued += 1;
-        return this.client().tasks.enqueueJoin(queue, this.newTasks(20), { task: { payload: null } });
+        return this.client().tasks.enqueueJoin(queue, this.newTasks(20), {
+          task: { payload: null },
+          waitForDead: false,
+        });
       }),
       this.every(5_000, () => this.useShortLivedQueue()),
     ]);

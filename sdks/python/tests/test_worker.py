@@ -104,7 +104,7 @@ def test_a_join_counts_a_payload_that_does_not_fit(worker, client, queue, rest):
         joins.append(task.join)
 
     join = client.enqueue_join(
-        queue, [NewTask(1), NewTask("x", max_attempts=5)], NewTask(2), name="n"
+        queue, [NewTask(1), NewTask("x", max_attempts=5)], NewTask(2), name="n", wait_for_dead=False
     )
     worker.start()
     until(lambda: len(joins) == 2)

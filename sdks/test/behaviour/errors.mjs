@@ -69,8 +69,10 @@ for (const [name, thrown] of Object.entries(rows)) {
   await client.tasks.enqueue(queue, { type, payload: null });
 }
 
+// A stack has paths, and the outcome already begins with the type and the message.
+const withoutTexts = (name, value) => (['stack', 'type', 'message'].includes(name) ? undefined : value);
 const note = ({ type, err }) => {
-  if (err) logged.set(type, JSON.stringify(err));
+  if (err) logged.set(type, JSON.stringify(err, withoutTexts));
 };
 const logger = { debug: note, info: note, warn: note, error: note };
 const worker = new Worker({ client, queue, handlers, logger });

@@ -17,6 +17,11 @@ const exceptions: readonly Exception[] = [
     matches: /^SPOOL_DATABASE_TLS: the default off became $/,
     changelog: 'A database on another host that offers TLS',
   },
+  {
+    guard: 'python',
+    matches: /Client\.enqueue_join\(wait_for_dead\): Parameter default was changed$/,
+    changelog: 'A join waits for its dead tasks.',
+  },
 ];
 
 /** Whether the changelog's first section, which the next release gets, has these words. */

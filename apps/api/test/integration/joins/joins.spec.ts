@@ -70,7 +70,7 @@ describe('A join', () => {
   it('counts dead, forwarded and deleted tasks, and never opens again (J3)', async () => {
     const parked = await here.makeQueue();
     const forwarding = await here.makeQueue({ deadLetter: { mode: 'forward', queue: parked } });
-    const { queue, id, ids } = await makeJoin(3);
+    const { queue, id, ids } = await makeJoin(3, { waitForDead: false });
     const [a, b] = [await here.takeOne(queue), await here.takeOne(queue)];
     await here.complete([a], { followUps: [{ queue: forwarding, payload: 1 }] });
     await here.fail([b, await here.takeOne(forwarding)], { retryable: false });

@@ -44,6 +44,7 @@ describe('The text of an error', () => {
   });
 
   it.each([
+    'To send without TLS, add ?tls=off to the address.',
     'Is x = 1? Then a & b = 2.',
     'UPDATE t SET a=?, b=? WHERE id=?',
     'Invalid call\nparams: must be an object',

@@ -8,7 +8,7 @@ import { maskUrlPasswords } from './url-passwords.js';
  * a URL. OAuth puts tokens behind a `#`, and JDBC a password behind a `;`.
  */
 const queryParameter =
-  /((?:[?&](?:amp;)?|\\u0026|#(?=\w{0,20}token=)|;(?=[Pp]assword=))[\w.%$~:+[\]-]{1,100}=)((?:[^\s&"<>`\\\u3000-\u303f\uff00-\uffef]|\\\/)*)/g;
+  /((?:(?<=\S)\?|&(?:amp;)?|\\u0026|#(?=\w{0,20}token=)|;(?=[Pp]assword=))[\w.%$~:+[\]-]{1,100}=)((?:[^\s&"<>`\\\u3000-\u303f\uff00-\uffef]|\\\/)*)/g;
 /** What follows a URL without a blank: the position in a stack frame, quotes, brackets and punctuation. */
 const afterUrl = /(?::\d{1,7}:\d{1,7})?[')\]},.:;]{0,8}$/;
 

@@ -184,7 +184,7 @@ class RealSpool:
         hold = Fields(self.client.request("GET", f"/v1/tasks/{task_id}")).child("holds")
         if "threadId" in hold:
             thread = present(threadId=hold.get("threadId", str), queue=hold.find("queue", str))
-            self.client.request("POST", "/v1/thread-holds/release", thread)
+            self.client.request("POST", "/v1/thread-holds/resolve", thread | {"action": "skip"})
 
 
 def _describe(task: TaskSummary) -> str:
