@@ -99,14 +99,15 @@ describe('The folded queues in trouble', () => {
   };
 
   it.each([
-    ['ready tasks', {}, 1],
+    ['a task that is ready for five minutes', {}, 1],
+    ['only younger ready tasks', { oldestReadyAgeMs: 299_999 }, 0],
     ['a task beside those of a paused key', { overridden: { count: 1 } }, 1],
-    ['only tasks of a paused key', { overridden: { count: 2 } }, 0],
+    ['only tasks of a paused key, which have no age', { overridden: { count: 2 }, oldestReadyAgeMs: 0 }, 0],
     ['a pause', { isPaused: true }, 0],
     ['a task in progress', { tasks: { ...tasks, in_progress: 1 } }, 0],
-    ['no ready task', { tasks: { ...tasks, ready: 0, scheduled: 5 } }, 0],
+    ['no ready task', { tasks: { ...tasks, ready: 0, scheduled: 5 }, oldestReadyAgeMs: 0 }, 0],
   ])('judge a queue without workers that has %s', (_title, changes, count) => {
-    expect(countsOf({ workers: 0, ...changes })).toEqual([count, 0]);
+    expect(countsOf({ workers: 0, oldestReadyAgeMs: 300_000, ...changes })).toEqual([count, 0]);
   });
 
   it.each([
