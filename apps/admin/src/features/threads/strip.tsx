@@ -1,5 +1,13 @@
 import { Link } from '@tanstack/react-router';
-import { useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
+import {
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  type FocusEvent,
+  type KeyboardEvent,
+  type RefObject,
+} from 'react';
 import { formatCount } from '../../ui/format.js';
 import { showMarks } from '../../ui/text/direction-marks.js';
 import { shortenerOf, type Shorten } from '../../ui/text/short-names.js';
@@ -36,6 +44,7 @@ interface ChipViewProps extends Pick<StripProps, 'selectedId' | 'onSelect'> {
   /** The chip that Tab reaches. The arrow keys reach the others. */
   readonly tabStopId: string | undefined;
   readonly onFocus: (id: string) => void;
+  readonly onBlur: (event: FocusEvent) => void;
   readonly onKeyDown: (event: KeyboardEvent<HTMLElement>) => void;
 }
 
@@ -72,6 +81,7 @@ const ChipView = ({ chip, isFront = false, selectedId, onSelect, tabStopId, ...o
     title: `${label} (task ${task.id} in ${task.queue})`,
     tabIndex: task.id === tabStopId ? 0 : -1,
     onFocus: () => on.onFocus(task.id),
+    onBlur: on.onBlur,
     onKeyDown: on.onKeyDown,
   };
   return onSelect === undefined ? (
@@ -135,6 +145,10 @@ const useChipFocus = (strip: RefObject<HTMLElement | null>, ids: readonly string
         ?.focus({ preventScroll: true });
     if (focused.current !== document.activeElement) focused.current = null;
   });
+  // A chip that the operator has left must not take the focus back when another part of the page disappears.
+  const onBlur = ({ relatedTarget }: FocusEvent): void => {
+    if (relatedTarget !== null) focused.current = null;
+  };
   const onFocus = (id: string): void => {
     focused.current = document.activeElement;
     setFocusedId(id);
@@ -147,7 +161,7 @@ const useChipFocus = (strip: RefObject<HTMLElement | null>, ids: readonly string
     event.preventDefault();
     chips[to]?.focus();
   };
-  return { tabStopId, onFocus, onKeyDown };
+  return { tabStopId, onFocus, onBlur, onKeyDown };
 };
 
 /** Scrolls a long strip, and not the page, to a chip that is out of view. */
