@@ -4,6 +4,7 @@ export * from './audit.js';
 export * from './batch-results.js';
 export * from './configuration-check.js';
 export * from './confirmation.js';
+export * from './counts.js';
 export * from './dead-search.js';
 export * from './dead-task.js';
 export * from './error-analysis/index.js';
