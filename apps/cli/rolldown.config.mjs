@@ -9,7 +9,11 @@ export default defineConfig({
   // An optional part of pg, which the relay does not use.
   external: ['pg-native'],
   plugins: [licenceNotices, recordPackages],
-  // Rolldown adds `import` or `require`. With `import` here, pg would require the wrong form of its parts.
-  resolve: { conditionNames: ['@spool/source', 'node', 'default'] },
+  resolve: {
+    // Rolldown adds `import` or `require`. With `import` here, pg would require the wrong form of its parts.
+    conditionNames: ['@spool/source', 'node', 'default'],
+    // Its main file is UMD, whose calls of `require` a bundler cannot follow.
+    alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
+  },
   output: { dir: 'dist', cleanDir: true },
 });

@@ -1,4 +1,5 @@
 /** Reads settings from `spool.env`. An application's own `.env` is never read: its DATABASE_URL is another database. */
+import { isUtf8 } from 'node:buffer';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
@@ -9,9 +10,9 @@ const assignment =
 
 /** @param {Buffer} bytes */
 function decode(bytes) {
-  const encodings = /** @type {Record<string, string>} */ ({ fffe: 'utf-16le', feff: 'utf-16be' });
-  const decoder = new TextDecoder(encodings[bytes.toString('hex', 0, 2)] ?? 'utf-8', { fatal: true });
-  return decoder.decode(bytes).replaceAll(/\r\n?/g, '\n');
+  // UTF-16 without a byte order mark is often valid UTF-8, but has a NUL beside each ASCII character.
+  if (!isUtf8(bytes) || bytes.includes(0)) throw new Error('It is not UTF-8, so save it as UTF-8.');
+  return new TextDecoder().decode(bytes).replaceAll(/\r\n?/g, '\n');
 }
 
 /**

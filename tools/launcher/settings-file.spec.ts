@@ -41,9 +41,14 @@ describe('The settings of a folder', () => {
     );
   });
 
-  it.each(['utf8', 'utf16le'] as const)('come from spool.env in %s, and the environment wins', (encoding) => {
+  it.each(['latin1', 'utf16le'] as const)('are refused in %s', (encoding) => {
+    writeFileSync(path.join(directory, 'other.env'), 'HOST=é', encoding);
+    expect(() => withSettingsFile({}, { directory, file: 'other.env' })).toThrow('save it as UTF-8');
+  });
+
+  it('come from spool.env, and the environment wins', () => {
     const text = '\uFEFFPORT=1\r\nHOST=é\r\nSPOOL_API_KEY=a\r\nDATABASE_URL_FILE=b\r\n';
-    writeFileSync(path.join(directory, 'spool.env'), text, encoding);
+    writeFileSync(path.join(directory, 'spool.env'), text);
     const environment = { PORT: '2', HOST: '', SPOOL_API_KEY_FILE: 'c', DATABASE_URL: 'd' };
     expect(withSettingsFile(environment, { directory })).toEqual({ ...environment, HOST: 'é' });
   });

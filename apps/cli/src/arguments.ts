@@ -1,5 +1,5 @@
 import { JsonText } from '@spool/client';
-import { durationText, limits, timestampIn, type Page } from '@spool/contracts';
+import { counted, durationText, limits, timestampIn, type Page } from '@spool/contracts';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { CommandContext } from './context.js';
 import { endedEarly, usageError } from './errors.js';
@@ -7,7 +7,7 @@ import { everyNumber, jsonOf, type KeepsNumber } from './exact-numbers.js';
 import { parseJson } from './input/json.js';
 import { RepeatableOption } from './option-checks.js';
 import { RelativeArgument } from './server-time.js';
-import { escapedJson, formatCounted, formatTime, ProgressBar, type Column } from './terminal.js';
+import { escapedJson, formatTime, ProgressBar, type Column } from './terminal.js';
 
 const valueOf = (parsed: ReturnType<typeof durationText.safeParse>): number => {
   if (parsed.success) return parsed.data;
@@ -154,7 +154,7 @@ async function* whileRead<Item>(
   const describe = (): string =>
     cursor === null
       ? 'The list is incomplete.'
-      : `Listed: ${formatCounted(count, 'item')}. Continue with --cursor ${cursor}`;
+      : `Listed: ${counted(count, 'item')}. Continue with --cursor ${cursor}`;
   output.terminal.ending.describe = describe;
   try {
     for await (const page of pages) {

@@ -11,6 +11,7 @@ import {
   type CallMiddleware,
   type Logger,
 } from '@spool/client';
+import { isObject } from '@spool/contracts';
 import { withSettingsFile } from '@spool/launcher/settings-file';
 import { Command } from 'commander';
 import {
@@ -57,10 +58,9 @@ const profilesFile = ({ environment }: Terminal): string =>
   );
 
 const isProfile = (value: unknown): value is Profile =>
-  typeof value === 'object' &&
-  value !== null &&
-  ['name', 'url'].every((member) => typeof Reflect.get(value, member) === 'string') &&
-  (!('apiKeyFile' in value) || typeof value.apiKeyFile === 'string');
+  isObject(value) &&
+  ['name', 'url'].every((member) => typeof value[member] === 'string') &&
+  (!('apiKeyFile' in value) || typeof value['apiKeyFile'] === 'string');
 
 /** The user's profiles. Throws a usage error for a corrupt file. */
 export const readProfiles = async (terminal: Terminal): Promise<Profile[]> => {
@@ -139,12 +139,7 @@ const checkKey = (text: string, origin: string): string => {
 export const readKeyFile = async (file: string): Promise<string> => checkKey(await readTextFile(file), file);
 
 const isCredentials = (value: unknown): value is Credentials =>
-  typeof value === 'object' &&
-  value !== null &&
-  'url' in value &&
-  typeof value.url === 'string' &&
-  'apiKey' in value &&
-  typeof value.apiKey === 'string';
+  isObject(value) && typeof value['url'] === 'string' && typeof value['apiKey'] === 'string';
 
 /** The credentials that the first start wrote into the data directory; null if there are none. */
 const readFirstCredentials = async (environment: NodeJS.ProcessEnv): Promise<Credentials | null> => {

@@ -2,7 +2,6 @@ import { fstatSync, writeFileSync } from 'node:fs';
 import { Writable } from 'node:stream';
 import { whenStarterEnds } from '@spool/launcher/starter';
 import { exitCodes } from './errors.js';
-import { argumentsOfProcess } from './input/text.js';
 import { runProgram } from './program.js';
 
 /** npm and timeout pass on a signal that the process has also received as a member of their group. */
@@ -50,7 +49,7 @@ const fileOutput = (descriptor: number): Writable =>
     },
   });
 
-process.exitCode = await runProgram(argumentsOfProcess(), {
+process.exitCode = await runProgram(process.argv.slice(2), {
   // Node opens standard input at its first use, and few commands read it.
   get stdin() {
     return process.stdin;

@@ -31,7 +31,6 @@ import {
   type ErrorReport,
   type ExitCode,
 } from './errors.js';
-import { findTextIssue } from './input/text.js';
 import { addOptionChecks } from './option-checks.js';
 import { escapedJson, escapeText, Output, styled, type Surroundings } from './terminal.js';
 
@@ -171,8 +170,9 @@ const printError = (output: Output, error: unknown): number => {
 };
 
 const runCommand = async (output: Output, given: readonly string[]): Promise<void> => {
-  const invalid = given.find((text) => findTextIssue(text) !== null);
-  if (invalid !== undefined) throw usageError(`The argument ${invalid} is not UTF-8: convert it to UTF-8.`);
+  // Node has already replaced the invalid bytes of an argument with this character.
+  const invalid = given.find((text) => text.includes('\ufffd'));
+  if (invalid !== undefined) throw usageError(`The argument ${invalid} is not UTF-8, so save it as UTF-8.`);
   try {
     await makeProgram(output, given).parseAsync(given, { from: 'user' });
   } catch (error) {

@@ -2,7 +2,7 @@ import { createInterface } from 'node:readline/promises';
 import type { Readable, Writable } from 'node:stream';
 import { styleText } from 'node:util';
 import { JsonText } from '@spool/client';
-import { errorSummary, isTypedCount } from '@spool/contracts';
+import { counted, errorSummary, isTypedCount } from '@spool/contracts';
 import stringWidth from 'fast-string-width';
 import type { Ending } from './ending.js';
 import { CommandError, exitCodes, usageError } from './errors.js';
@@ -62,17 +62,13 @@ export const styled = (stream: OutputStream, style: Style, text: string): string
 export const formatTime = (at: string | null | undefined): string =>
   at === null || at === undefined ? '' : at.slice(0, 19).replace('T', ' ');
 
-/** A count with its noun: `1 task`, `2,413 tasks`. */
-export const formatCounted = (count: number, noun: string): string =>
-  `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
-
 /** A sentence names at most this many queues, because an installation can have thousands. */
 export const maxNamedQueues = 10;
 
 /** The first queues, and the number of the others. */
 export const formatQueues = (names: readonly string[]): string => {
   const more = names.length - maxNamedQueues;
-  const rest = more > 0 ? ` and ${formatCounted(more, 'more queue')}` : '';
+  const rest = more > 0 ? ` and ${counted(more, 'more queue')}` : '';
   return `${names.slice(0, maxNamedQueues).join(', ')}${rest}`;
 };
 

@@ -1,8 +1,5 @@
 // @slow It starts many programs.
-import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
@@ -261,36 +258,6 @@ describe('The check of spool apply', () => {
       const wrong = await applyWith(key, withSecret('wrong'), '--dry-run');
       expect(right).toMatchObject(result);
       expect(JSON.stringify(wrong).replaceAll('wrong', 'right')).toBe(JSON.stringify(right));
-    }
-  });
-
-  it('changes nothing in a dry run against a service that has no checks', async () => {
-    const calls: string[] = [];
-    const older = createServer(({ method, url = '' }, response) => {
-      calls.push(`${method} ${url.replace(/\?.*/, '')}`);
-      const notFound = {
-        type: 'about:blank',
-        title: 'Not found',
-        status: 404,
-        code: 'not_found',
-        detail: 'No such route.',
-      };
-      if (method === 'GET')
-        response.writeHead(200, { 'content-type': 'application/json' }).end('{"items":[],"nextCursor":null}');
-      else
-        response.writeHead(404, { 'content-type': 'application/problem+json' }).end(JSON.stringify(notFound));
-    });
-    await once(older.listen(0, '127.0.0.1'), 'listening');
-    try {
-      const SPOOL_URL = `http://127.0.0.1:${(older.address() as AddressInfo).port}`;
-      const { stdout, lines } = await applyWith({ SPOOL_URL }, shop, '--dry-run');
-      expect([stdout, lines[0]]).toEqual([
-        '3 changes would be applied.\n',
-        expect.stringContaining('too old to check'),
-      ]);
-      expect(calls).toEqual(['GET /v1/queues', 'GET /v1/schedules', 'POST /v1/queues/orders/check']);
-    } finally {
-      older.close().closeAllConnections();
     }
   });
 });

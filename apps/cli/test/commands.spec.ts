@@ -52,10 +52,10 @@ describe('The command line: address and credentials', () => {
     });
   });
 
-  it('reads a key file of PowerShell, and refuses one with more than a key', async () => {
+  it('reads a key file with a byte order mark, and refuses one with more than a key', async () => {
     const file = path.join(folder(), 'saved.key');
     const given = ['workers', '--api-key-file', file];
-    await writeFile(file, `\ufeff${spool.apiKey}\r\n`, 'utf16le');
+    await writeFile(file, `\ufeff${spool.apiKey}\r\n`);
     expect(await cli.run(given)).toMatchObject({ code: 0 });
     await writeFile(file, `# the shop\n${spool.apiKey}\n`);
     expect(await cli.run(given)).toMatchObject({

@@ -12,7 +12,6 @@ import {
 } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { eventually, until } from '@spool/test-bed/support/eventually.js';
-import { passOn, startHttpProxy } from '@spool/test-bed/support/http-servers.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import {
@@ -117,53 +116,9 @@ describe('The command line: the DLQ and operations', () => {
     await cli.json('dead', 'delete', second, '--yes', '--reason', 'A duplicate');
     await cli.json('dead', 'delete', third, '--yes', '--reason', '');
     const long = await cli.run(['dead', 'delete', fourth, '--yes', '--reason', 'x'.repeat(501)]);
-    expect(long.stderr).toContain('Only the first 500 characters');
-    const { items } = await tasks.read(pageOf(auditEntry), '/v1/activity?queue=reasons&limit=4');
-    expect(items.map(({ reason }) => reason)).toEqual(['x'.repeat(500), null, 'A duplicate', 'Wrong\nIBAN']);
-  });
-
-  it('restarts and deletes without the reason, and warns, if the service is too old for it', async () => {
-    const [first = '', second = ''] = await makeDead('old-reasons', 2);
-    const errors = [{ path: '/reason', message: 'There is no "reason" here.' }];
-    const refusal = {
-      type: 'about:blank',
-      title: 'Invalid',
-      status: 400,
-      code: 'validation_failed',
-      detail: 'The request is not valid.',
-      requestId: '1',
-      errors,
-    };
-    const older = await startHttpProxy(spool.url, (call) =>
-      call.path.startsWith('/v1/dead-tasks/') && call.body.includes('"reason"')
-        ? call.response
-            .writeHead(400, { 'content-type': 'application/problem+json' })
-            .end(JSON.stringify(refusal))
-        : passOn(call),
-    );
-    try {
-      for (const command of [
-        ['restart', first],
-        ['delete', second],
-      ]) {
-        const { code, stderr } = await cli.run([
-          '--url',
-          older.url,
-          'dead',
-          ...command,
-          '--yes',
-          '--reason',
-          'Ticket 1',
-        ]);
-        expect({ code, stderr }).toEqual({
-          code: 0,
-          stderr: expect.stringContaining('too old to keep a reason'),
-        });
-      }
-    } finally {
-      older.close();
-    }
-    expect(await tasks.deadTasks({ queue: 'old-reasons' })).toEqual([]);
+    expect(long).toMatchObject({ code: 2, stderr: expect.stringContaining('500') });
+    const { items } = await tasks.read(pageOf(auditEntry), '/v1/activity?queue=reasons&limit=3');
+    expect(items.map(({ reason }) => reason)).toEqual([null, 'A duplicate', 'Wrong\nIBAN']);
   });
 
   it('records the reason for dropping the dead task of a held thread', async () => {

@@ -110,7 +110,7 @@ async function* otherCommands(q: string) {
   yield* [`queues push rotate ${q} --yes`, `queues push test ${q}`, `queues push remove ${q} --yes`];
   const schedule = { queue: q, task: { payload: 1 }, specs: [{ cron: '@yearly' }] };
   yield `schedules apply ${await saved({ schedules: { [q]: schedule } })} --yes`;
-  yield `apply ${await saved({ queues: { [q]: { maxAttempts: 2 } }, schedules: { [q]: { ...schedule, jitterMs: 1 } } })} --yes`;
+  yield `apply ${await saved({ queues: { [`${q}-new`]: { maxAttempts: 2 } } })} --yes`;
   yield* ['trigger', 'show', 'runs', 'pause', 'resume'].map((verb) => `schedules ${verb} ${q}`);
   yield* [`export`, `schedules list`, `schedules preview @daily`];
   yield* [`schedules backfill ${q} --from -400d --to -1d --yes`, `schedules delete ${q} --yes`];
@@ -198,52 +198,22 @@ describe('Settings of a later Spool', () => {
     });
   });
 
-  it('are exported with their unknown values, which spool apply shows before it replaces them', async () => {
+  it('are exported with their unknown values', async () => {
     await direct.json('apply', await saved(whole()), '--yes');
     const { stdout } = await through(withValues).run(['export', 'whole', 'parked']);
     expect(stdout).toMatch(/onDeath: later[^]*overlap: later/);
-    const { changes } = await through(withValues).json('apply', await saved(whole()), '--dry-run');
-    expect(changes.find(({ name }) => name === 'whole').settings).toContainEqual({
-      name: 'onDeath',
-      before: 'later',
-      after: 'hold',
-    });
   });
 
   it.each([
-    ['every setting goes', whole, () => ({ queues: { whole: {} }, schedules: { whole: bare } })],
-    ['every setting comes', () => ({ queues: { parked: {}, whole: {} }, schedules: { whole: bare } }), whole],
-    [
-      'a header goes',
-      whole,
-      () => ({ queues: { whole: { push: { url: endpoint(), headers: { b: '3' } } } } }),
-    ],
-    [
-      'the headers stay',
-      whole,
-      () => ({ queues: { whole: { push: { url: endpoint() }, limits: { perKey: {} } } } }),
-    ],
-  ])('are kept by a patch that has the effect of the file, if %s', async (_, before, after) => {
-    const results = [];
-    for (const cli of [direct, through(withFields)]) {
-      await direct.json('apply', await saved(before()), '--yes');
-      withFields().calls.length = 0;
-      await cli.json('apply', await saved(after()), '--yes');
-      results.push(await stored());
-    }
-    expect(results[1]).toEqual(results[0]);
-    expect(withFields().calls).toContainEqual(expect.stringMatching(/^PATCH \/v1\/queues\/whole "\d+"$/));
-    const again = await through(withFields).json('apply', await saved(after()), '--dry-run');
-    expect(again.changes).toEqual([]);
-    expect(withFields().calls.filter((call) => call.startsWith('PUT'))).toEqual([]);
-  });
-
-  it('stop the removal of a setting that no patch can remove', async () => {
-    const queue = await here.makeQueue({ retention: { cancelledMs: 1_000 } });
-    const file = await saved({ queues: { [queue]: {} } });
-    expect(await through(withFields).run(['apply', file, '--yes'])).toMatchObject({
+    ['queue', { queues: { whole: {} } }],
+    ['schedule', { schedules: { whole: bare } }],
+  ])('stop spool apply from changing their %s', async (kind, changed) => {
+    await direct.json('apply', await saved(whole()), '--yes');
+    const before = await stored();
+    expect(await through(withFields).run(['apply', await saved(changed), '--yes'])).toMatchObject({
       code: 2,
-      stderr: expect.stringContaining('cannot remove "cancelledMs"'),
+      stderr: expect.stringMatching(`${kind} whole: .*addedLater.*Upgrade the command`),
     });
+    expect(await stored()).toEqual(before);
   });
 });

@@ -18,6 +18,21 @@ const dryRun = async (command: string, text: string) => {
 };
 
 describe('spool enqueue', () => {
+  it('sends nothing of an input that is not UTF-8', async () => {
+    const [queue, file] = [freshName('queue'), path.join(folder(), freshName('input'))];
+    await writeFile(file, `${`"${'x'.repeat(100)}"\n`.repeat(2_000)}"Müller"\n`, 'latin1');
+    for (const input of [
+      ['--file', file],
+      ['--file', file, '--keep-going'],
+      ['1', '"M\ufffdller"'],
+    ])
+      expect(await commandLineOf(spool).run(['enqueue', queue, ...input])).toMatchObject({
+        code: 2,
+        stderr: expect.stringContaining('save it as UTF-8'),
+      });
+    expect((await spool.call('GET', `/v1/queues/${queue}`)).status).toBe(404);
+  });
+
   const withCustomers = (...customers: string[]) =>
     dryRun(
       'enqueue q --rows --thread-from customer --file',

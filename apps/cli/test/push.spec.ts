@@ -27,7 +27,7 @@ describe('spool queues push', () => {
   it('takes secrets from a file and standard input, keeps them, and shows none', async () => {
     const queue = await tasks.makeQueue();
     const file = path.join(folder(), 'address');
-    await writeFile(file, `\ufeff${receiver().url}?key=k1\r\n`, 'utf16le');
+    await writeFile(file, `\ufeff${receiver().url}?key=k1\r\n`);
     const set = await push(['set', queue, '--to-file', file, '--header-file', '-'], 'X-Key: k2:a, b\r\n\n');
     await push(['set', queue, '--timeout', '5s', '--grace', '0', '--concurrency', '2']);
     await cli.run(['queues', 'set', queue, '--max-attempts', '9']);

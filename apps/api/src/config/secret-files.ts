@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { messageOf } from '../shared/error-message.js';
 
@@ -12,13 +13,12 @@ export const secretNames = [
   'SPOOL_PUSH_PROXY',
 ] as const;
 
-const encodings: Readonly<Record<string, string>> = { fffe: 'utf-16le', feff: 'utf-16be' };
-
 /** Reads a secret from a file, and strips the trailing line break that editors and `echo` add. */
 export const readSecret = (file: string): string => {
   const bytes = readFileSync(file);
-  const decoder = new TextDecoder(encodings[bytes.toString('hex', 0, 2)] ?? 'utf-8', { fatal: true });
-  return decoder.decode(bytes).replace(/[\r\n]+$/, '');
+  // UTF-16 without a byte order mark is often valid UTF-8, but has a NUL beside each ASCII character.
+  if (!isUtf8(bytes) || bytes.includes(0)) throw new Error('it is not UTF-8, so save it as UTF-8');
+  return new TextDecoder().decode(bytes).replace(/[\r\n]+$/, '');
 };
 
 /** Reads the secrets that are given as `NAME_FILE`. `issues` has a sentence for each file that cannot be used. */

@@ -1,75 +1,72 @@
+import { CsvError, Parser, type Options } from 'csv-parse';
+import { parse } from 'csv-parse/sync';
+import { lineEnd } from './text.js';
+
 /** A row of a CSV file, with the line at which it begins. */
 export interface CsvRow {
   readonly line: number;
   readonly cells: readonly string[];
 }
 
-/** Splits CSV (RFC 4180) into rows as its text arrives. Lines may end with CR LF, LF or CR. */
-export class CsvSplitter {
-  /** The line at which the unfinished row begins. */
-  rowLine = 1;
-  /** The length of the unfinished row. */
-  rowCharacters = 0;
-  #line = 1;
-  #cells: string[] = [];
-  #cell = '';
-  #place: 'plain' | 'quoted' | 'after quote' = 'plain';
-  #previous = '';
-  readonly #tokens: RegExp;
+/** Why the rest of a file cannot be read, from the row that begins at `line`. */
+export interface CsvIssue {
+  readonly line: number;
+  readonly issue: 'open quote' | 'too long';
+}
 
-  /** `delimiter` is one character without a meaning in a class of a regular expression. */
-  constructor(private readonly delimiter: string) {
-    this.#tokens = new RegExp(`[^"\\r\\n${delimiter}]+|[^]`, 'g');
-  }
+export interface CsvFormat {
+  readonly delimiter: string;
+  /** Whether spaces at the start of a cell belong to the delimiter. */
+  readonly isSpaced: boolean;
+}
 
-  /** Whether the text so far ends within quotes. */
-  get isQuoted(): boolean {
-    return this.#place === 'quoted';
-  }
+const optionsOf = ({ delimiter, isSpaced }: CsvFormat): Options => ({
+  delimiter,
+  ltrim: isSpaced,
+  record_delimiter: ['\r\n', '\n', '\r'],
+  relax_quotes: true,
+  relax_column_count: true,
+  skip_records_with_error: true,
+});
 
-  /** Takes the next chunk and yields the rows that it completes. */
-  *rowsOf(text: string): Generator<CsvRow> {
-    for (const [token] of text.matchAll(this.#tokens)) {
-      const isBreak = token === '\r' || (token === '\n' && this.#previous !== '\r');
-      this.#previous = token;
-      this.rowCharacters += token.length;
-      if (isBreak) this.#line += 1;
-      if (token === '"') this.#takeQuote();
-      else if (this.#place === 'quoted') this.#cell += token;
-      else if (isBreak) yield this.endRow();
-      else if (token === this.delimiter) this.#endCell();
-      else if (token !== '\n' && (this.#place === 'plain' || token.trim() !== '')) {
-        this.#cell += token;
-        this.#place = 'plain';
-      }
-    }
-  }
+/** Numbers the rows. The parser's own count takes a CR LF within quotes for two lines. */
+class Lines {
+  next = 1;
 
-  /** Ends the unfinished row, as the end of the text does. */
-  endRow(): CsvRow {
-    this.#endCell();
-    const row = { line: this.rowLine, cells: this.#cells };
-    this.#cells = [];
-    this.rowLine = this.#line;
-    this.rowCharacters = 0;
-    return row;
+  rowOf(cells: readonly string[]): CsvRow {
+    const line = this.next;
+    this.next += cells.join().split(lineEnd).length;
+    return { line, cells };
   }
+}
 
-  #endCell(): void {
-    this.#cells.push(this.#cell);
-    this.#cell = '';
-    this.#place = 'plain';
-  }
+/** The rows that are complete in the start of a text. */
+export const completeRowsOf = (start: string, format: CsvFormat): CsvRow[] => {
+  const end = Math.max(start.lastIndexOf('\n'), start.lastIndexOf('\r')) + 1;
+  const lines = new Lines();
+  return parse(start.slice(0, end), optionsOf(format)).map((cells) => lines.rowOf(cells));
+};
 
-  /** A quote within a cell that did not begin with one is an ordinary character. */
-  #takeQuote(): void {
-    if (this.#place === 'quoted') this.#place = 'after quote';
-    else if (this.#place === 'plain' && this.#cell.trim() !== '') this.#cell += '"';
-    else {
-      this.#cell = this.#place === 'plain' ? '' : `${this.#cell}"`;
-      this.#place = 'quoted';
-    }
+/** Reads rows as their text arrives. Stop at the first issue. */
+export async function* readRows(
+  texts: AsyncIterable<string>,
+  format: CsvFormat,
+  maxRowBytes: number,
+): AsyncGenerator<CsvRow | CsvIssue> {
+  const parser = new Parser({ ...optionsOf(format), max_record_size: maxRowBytes });
+  // As an error of the stream, it would discard the rows before it.
+  parser.on('skip', (error: CsvError) => parser.push(error));
+  const lines = new Lines();
+  const rowOf = (record: string[] | CsvError): CsvRow | CsvIssue =>
+    record instanceof CsvError
+      ? { line: lines.next, issue: record.code === 'CSV_MAX_RECORD_SIZE' ? 'too long' : 'open quote' }
+      : lines.rowOf(record);
+  // A pipeline would read ahead, and a silent pipe would then delay the end of the command.
+  for await (const text of texts) {
+    parser.write(text);
+    while (parser.readableLength > 0) yield rowOf(parser.read() as string[] | CsvError);
   }
+  for await (const record of parser.end() as AsyncIterable<string[] | CsvError>) yield rowOf(record);
 }
 
 /** The characters that may separate cells, the most usual first. */

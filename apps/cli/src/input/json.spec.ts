@@ -19,7 +19,17 @@ describe('A JSON text', () => {
     ['{\n"a": tru,\n"b": 1\n}', 2, 'not valid JSON'],
     ['{\n"a": 1\n"b": 1\n}', 3, 'not valid JSON'],
     ['{\n"a":\n\n', 2, 'not valid JSON'],
+    ['{\n"a": 1,\n}', 2, 'trailing comma'],
+    ['{\n"a": "//" // one\n}', 2, 'comments'],
   ])('such as %j is refused in line %i', (text, line, issue) => {
     expect(parseJson(text)).toEqual({ line, issue: expect.stringContaining(issue) });
+  });
+
+  it('gets an issue at any depth', () => {
+    const opened = '['.repeat(100_000);
+    expect(parseJson(opened)).toMatchObject({ issue: expect.stringContaining('not valid JSON') });
+    expect(parseJson(`${opened}1e400${']'.repeat(100_000)}`)).toMatchObject({
+      issue: expect.stringContaining('too large'),
+    });
   });
 });

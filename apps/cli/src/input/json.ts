@@ -1,4 +1,5 @@
 import { findNumberTextIssue, maxNumberCharacters } from '@spool/contracts';
+import { createScanner, printParseErrorCode, visit } from 'jsonc-parser';
 import { messageOf } from '../errors.js';
 import { noNumber, parseExact, type KeepsNumber } from '../exact-numbers.js';
 import { fileError, lineAt, readTextFile, type ParsedFile } from './text.js';
@@ -6,8 +7,6 @@ import { fileError, lineAt, readTextFile, type ParsedFile } from './text.js';
 /** A value, or the issue of its text with the line in that text. */
 export type ParsedJson = { readonly value: unknown } | { readonly issue: string; readonly line: number };
 
-/** The strings, keys, numbers and braces of a valid text. */
-const tokens = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|(-?\d[\d.eE+-]*)|[{}]/g;
 const shownCharacters = 50;
 
 const findIssueOfNumber = (number: string, keeps?: KeepsNumber): string | null => {
@@ -16,73 +15,65 @@ const findIssueOfNumber = (number: string, keeps?: KeepsNumber): string | null =
   return keeps(number) ? null : `${issue} To keep the number as it is written, add --exact-numbers.`;
 };
 
-/** Finds the first number that JSON.parse changes, or member that it drops. */
+/** Finds the first number that JSON.parse changes, or member that it drops. The scanner takes any depth, unlike `visit`. */
 const findLoss = (text: string, keeps?: KeepsNumber): ParsedJson | null => {
-  const objects: Set<unknown>[] = [];
-  for (const { 0: token, 1: string = '', 2: colon, 3: number, index } of text.matchAll(tokens)) {
-    let issue: string | null = null;
-    if (token === '{') objects.push(new Set());
-    else if (token === '}') objects.pop();
-    else if (number !== undefined) issue = findIssueOfNumber(number, keeps);
-    else if (colon !== undefined) {
-      const key: unknown = JSON.parse(string);
-      if (objects.at(-1)?.has(key) === true) issue = 'This field appears twice: send each field once.';
+  const scanner = createScanner(text, true);
+  const objects: Set<string>[] = [];
+  const lossAt = (offset: number, token: string, issue: string): ParsedJson => ({
+    issue: `${token.slice(0, shownCharacters)}: ${issue}`,
+    line: lineAt(text, offset),
+  });
+  let [key, keyOffset] = ['', 0];
+  for (scanner.scan(); scanner.getTokenOffset() < text.length; scanner.scan()) {
+    const [offset, value] = [scanner.getTokenOffset(), scanner.getTokenValue()];
+    const first = text.charAt(offset);
+    if (first === '{') objects.push(new Set());
+    else if (first === '}') objects.pop();
+    else if (first === '"') [key, keyOffset] = [value, offset];
+    else if (first === ':') {
+      if (objects.at(-1)?.has(key) === true)
+        return lossAt(keyOffset, JSON.stringify(key), 'This field appears twice: send each field once.');
       objects.at(-1)?.add(key);
+    } else if (first === '-' || (first >= '0' && first <= '9')) {
+      const issue = findIssueOfNumber(value, keeps);
+      if (issue !== null) return lossAt(offset, value, issue);
     }
-    if (issue !== null)
-      return {
-        issue: `${(number ?? string).slice(0, shownCharacters)}: ${issue}`,
-        line: lineAt(text, index),
-      };
   }
   return null;
 };
 
-const hasUnexpectedToken = (text: string): boolean => {
+interface SyntaxIssue {
+  readonly code: ReturnType<typeof printParseErrorCode>;
+  readonly offset: number;
+}
+
+/** The comments of a text up to its first other error, and that error. JSON.parse does not always tell a position. */
+const syntaxIssuesOf = (text: string): SyntaxIssue[] => {
+  const issues: SyntaxIssue[] = [];
+  const onError = (error: Parameters<typeof printParseErrorCode>[0], offset: number): void => {
+    const code = printParseErrorCode(error);
+    issues.push({ code, offset });
+    if (code !== 'InvalidCommentToken') throw new SyntaxError(code);
+  };
   try {
-    JSON.parse(text);
-    return false;
-  } catch (error) {
-    return messageOf(error).startsWith('Unexpected token');
+    visit(text, { onError }, { disallowComments: true, allowEmptyContent: true });
+  } catch {
+    // The visit ends at the first error, or where the nesting is too deep for the stack.
   }
+  return issues;
 };
-
-/** The message of an unexpected token has no position, so the shortest beginning with that error is searched. */
-const offsetOf = (text: string, message: string): number => {
-  const [, position] = /at position (\d+)/.exec(message) ?? [];
-  if (position !== undefined) return Number(position);
-  let [low, high] = [0, text.trimEnd().length];
-  while (high - low > 1) {
-    const middle = Math.floor((low + high) / 2);
-    if (hasUnexpectedToken(text.slice(0, middle))) high = middle;
-    else low = middle;
-  }
-  return low;
-};
-
-/** The offset of a comma that causes the error at `offset`: before a closing bracket, or behind the whole value. */
-const findTrailingComma = (text: string, offset: number, message: string): number | null => {
-  const [before, rest] = [text.slice(0, offset).trimEnd(), text.slice(offset).trim()];
-  if (before.endsWith(',') && /^[\]}]/.test(rest)) return before.length - 1;
-  return rest === ',' && message.includes('after JSON') ? offset : null;
-};
-
-const stringsAndComments = /"[^"\\\n]*(?:\\.[^"\\\n]*)*"?|\/\/.*|\/\*[^]*?(?:\*\/|$)/g;
 
 /** The offset of the first comment of a text that is JSON without its comments, or nothing else; otherwise null. */
 export const findJsonComment = (text: string): number | null => {
-  let first: number | null = null;
-  const rest = text.replace(stringsAndComments, (token: string, offset: number) => {
-    if (token.startsWith('"')) return token;
-    first ??= offset;
-    return ' ';
-  });
-  try {
-    if (first !== null && rest.trim() !== '') JSON.parse(rest);
-    return first;
-  } catch {
-    return null;
-  }
+  const issues = syntaxIssuesOf(text);
+  return issues.at(-1)?.code === 'InvalidCommentToken' ? (issues[0]?.offset ?? null) : null;
+};
+
+/** The offset of a comma that causes an issue: before a closing bracket, or behind the whole value. */
+const findTrailingComma = (text: string, { code, offset }: SyntaxIssue): number | null => {
+  const [before, rest] = [text.slice(0, offset).trimEnd(), text.slice(offset).trim()];
+  if (before.endsWith(',') && /^[\]}]/.test(rest)) return before.length - 1;
+  return rest === ',' && code === 'EndOfFileExpected' ? offset : null;
 };
 
 /**
@@ -100,14 +91,13 @@ export const parseJson = (text: string, keeps?: KeepsNumber): ParsedJson => {
         issue: 'JSON does not allow comments: remove the comment.',
         line: lineAt(text, comment),
       };
-    const message = messageOf(error);
-    const offset = offsetOf(text, message);
-    const comma = findTrailingComma(text, offset, message);
+    const [first] = syntaxIssuesOf(text);
+    const comma = first === undefined ? null : findTrailingComma(text, first);
     if (comma !== null)
       return { issue: 'JSON does not allow a trailing comma: remove the comma.', line: lineAt(text, comma) };
     return {
-      issue: `It is not valid JSON: ${message.replaceAll(/\s+/g, ' ')}.`,
-      line: lineAt(text, offset),
+      issue: `It is not valid JSON: ${messageOf(error).replaceAll(/\s+/g, ' ')}.`,
+      line: lineAt(text.trimEnd(), first?.offset ?? 0),
     };
   }
   const isPlain = keeps === undefined || keeps === noNumber;

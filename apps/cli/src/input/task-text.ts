@@ -4,7 +4,6 @@ import type { z } from 'zod';
 import { everyNumber, hasMembers, prepareTask, type KeepsNumber } from '../exact-numbers.js';
 import { parseJson } from './json.js';
 import { readMembers, wholeNumbersAsText } from './settings.js';
-import { findTextIssue } from './text.js';
 
 type ParsedTask<Task> = { readonly task: Task } | { readonly issue: string };
 
@@ -14,8 +13,6 @@ export const parseTaskText = <Schema extends z.ZodType>(
   text: string,
   keeps: KeepsNumber,
 ): ParsedTask<z.input<Schema>> => {
-  const textIssue = findTextIssue(text);
-  if (textIssue !== null) return { issue: textIssue };
   const parsed = parseJson(text, keeps);
   if ('issue' in parsed) return parsed;
   if (!hasMembers(parsed.value)) return { issue: 'It is not a task: write an object such as {"payload":1}.' };

@@ -1,7 +1,6 @@
 import type { Readable } from 'node:stream';
 import type { WorkerTask } from '@spool/client';
 import { limits } from '@spool/contracts';
-import { decode } from '../input/text.js';
 
 const cutMark = ' [... cut ...] ';
 
@@ -27,10 +26,11 @@ export const logLines = async (stream: Readable, task: WorkerTask): Promise<stri
   let unfinished = '';
   const log = (line: string): void => {
     if (line.trim() === '') return;
-    last = line.toWellFormed();
+    last = line;
     task.log(cutLine(last, limits.logLineBytes));
   };
-  for await (const part of decode(stream)) {
+  // A log with replaced bytes is better than none.
+  for await (const part of stream.setEncoding('utf8') as AsyncIterable<string>) {
     const lines = `${unfinished}${part}`.split(/\r?\n/);
     unfinished = cutLine(lines.pop() ?? '', heldBytes);
     lines.forEach(log);

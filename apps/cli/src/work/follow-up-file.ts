@@ -25,7 +25,7 @@ export class FollowUpFile {
   /** Gives the follow-ups to the task. Throws a FollowUpRefusedError that names the first invalid line. */
   async addTo(task: WorkerTask, keeps: KeepsNumber): Promise<void> {
     if (this.path === undefined || !existsSync(this.path)) return;
-    let line = 1;
+    let line: number | undefined;
     try {
       for await (const { number, text } of readLines(createReadStream(this.path))) {
         line = number;
@@ -33,12 +33,13 @@ export class FollowUpFile {
         if ('issue' in parsed) throw new InputError(number, findLineEndIssue(text) ?? parsed.issue);
         // The service takes a null as a member that is not set.
         task.followUp(parsed.task as FollowUp);
+        line = undefined;
       }
     } catch (error) {
       const number = error instanceof InputError ? error.number : line;
       throw new FollowUpRefusedError(
         'validation_failed',
-        `Line ${number} of the follow-ups: ${messageOf(error)}`,
+        `${number === undefined ? 'The file of follow-ups cannot be read' : `Line ${number} of the follow-ups`}: ${messageOf(error)}`,
       );
     }
   }

@@ -7,10 +7,10 @@ import {
   type SpoolClient,
   type WorkerMetric,
 } from '@spool/client';
+import { counted } from '@spool/contracts';
 import type { CommandContext } from '../context.js';
 import { CommandError, errorReportOf, exitCodes, isForeignAnswer, messageOf, usageError } from '../errors.js';
 import type { NumberOptions } from '../exact-numbers.js';
-import { formatCounted } from '../terminal.js';
 import { ShellCommands } from './shell-commands.js';
 import { Watchdog } from './watchdog.js';
 
@@ -227,8 +227,8 @@ class WorkRun {
   #describe(): string {
     const open = [...this.#undelivered, ...this.#unsettled];
     return [
-      `Settled: ${formatCounted(this.#settled, 'task')}.`,
-      ...(this.#released === 0 ? [] : [`Released: ${formatCounted(this.#released, 'task')}.`]),
+      `Settled: ${counted(this.#settled, 'task')}.`,
+      ...(this.#released === 0 ? [] : [`Released: ${counted(this.#released, 'task')}.`]),
       ...(open.length === 0
         ? []
         : [`These tasks were not settled, so their leases will lapse: ${open.join(', ')}.`]),

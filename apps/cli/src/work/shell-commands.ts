@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
@@ -13,7 +14,6 @@ import {
   type NumberOptions,
 } from '../exact-numbers.js';
 import { parseJson } from '../input/json.js';
-import { decode } from '../input/text.js';
 import { cutLine, logLines } from './error-output.js';
 import { FollowUpFile } from './follow-up-file.js';
 import { CommandProcesses } from './processes.js';
@@ -67,13 +67,21 @@ const missingResult = (reason: string) => ({
 
 /** Reads the result from standard output. A command that succeeded does not fail for what it printed. */
 const readResult = async (stream: Readable, keeps: KeepsNumber): Promise<unknown> => {
-  let text = '';
-  for await (const part of decode(stream)) if (text.length <= limits.resultBytes) text += part;
-  if (text === '') return undefined;
-  const value = valueOf(text, keeps);
-  if (Math.max(text.length, Buffer.byteLength(jsonOf(value))) > limits.resultBytes)
-    return missingResult(`The output is too large: a result has at most ${limits.resultBytes} bytes.`);
-  return text.isWellFormed() ? value : missingResult('The output is not UTF-8.');
+  const chunks: Buffer[] = [];
+  let size = 0;
+  for await (const chunk of stream as AsyncIterable<Buffer>) {
+    size += chunk.length;
+    if (size <= limits.resultBytes) chunks.push(chunk);
+  }
+  if (size === 0) return undefined;
+  const tooLarge = missingResult(
+    `The output is too large: a result has at most ${limits.resultBytes} bytes.`,
+  );
+  if (size > limits.resultBytes) return tooLarge;
+  const bytes = Buffer.concat(chunks);
+  if (!isUtf8(bytes)) return missingResult('The output is not UTF-8.');
+  const value = valueOf(new TextDecoder().decode(bytes), keeps);
+  return Buffer.byteLength(jsonOf(value)) > limits.resultBytes ? tooLarge : value;
 };
 
 /** Sends SIGTERM, and SIGKILL to the processes that do not end by it. */

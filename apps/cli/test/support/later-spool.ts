@@ -29,16 +29,13 @@ const ofLaterRelease = (value, hasValues: boolean, name = '') => {
 
 /** A proxy that adds a member to each object of a response. With `hasValues`, each enumeration has an unknown value. */
 export const startLaterSpool = async (url: string, hasValues: boolean) => {
-  const calls: string[] = [];
   const change = (json) => JSON.stringify(ofLaterRelease(JSON.parse(json), hasValues));
   async function* linesOf(input) {
     for await (const line of createInterface({ input }))
       yield `${line.replace(/(?<=^|^data: )\{.*/, change)}\n`;
   }
-  const proxy = await startHttpProxy(url, async ({ method, path, headers, forward, send }) => {
-    calls.push(`${method} ${path} ${headers['if-match'] ?? ''}`);
+  return await startHttpProxy(url, async ({ forward, send }) => {
     const reply = await forward();
     send(reply, linesOf(reply));
   });
-  return { ...proxy, calls };
 };

@@ -6,7 +6,12 @@ import type { Describe } from './changes.js';
 
 export const unchanged = 'Nothing was changed.';
 
-const nothingFound: ConfigurationCheck = { issues: [], warnings: [], unchangedSecrets: [] };
+/** Spool hides a queue from a key without access to it. */
+const checkOfError = (error: unknown): ConfigurationCheck => {
+  if (!(error instanceof SpoolProblem) || error.code !== 'queue_not_found') throw error;
+  const message = 'The API key has no access to this queue.';
+  return { issues: [{ code: 'forbidden', path: '', message }], warnings: [], unchangedSecrets: [] };
+};
 
 const partsOf = (pointer: string): string[] =>
   pointer
@@ -19,14 +24,12 @@ export class ApplyCheck {
   readonly issues: string[] = [];
   readonly #warnings = new Set<string>();
   #isForbidden = false;
-  #canCheck = true;
 
   constructor(private readonly context: CommandContext) {}
 
-  /** Makes the call of one check and keeps its issues. A service that has no checks finds nothing. */
+  /** Makes the call of one check and keeps its issues. */
   async ask(describe: Describe, call: () => Promise<ConfigurationCheck>): Promise<ConfigurationCheck> {
-    if (!this.#canCheck) return nothingFound;
-    const check = await whenAllowed(this.context, call).catch((error: unknown) => this.#checkOfError(error));
+    const check = await whenAllowed(this.context, call).catch(checkOfError);
     for (const { code, path, message } of check.issues) {
       this.issues.push(describe(partsOf(path), message));
       this.#isForbidden ||= code === 'forbidden';
@@ -45,20 +48,5 @@ export class ApplyCheck {
     if (this.issues.length === 0) return;
     const exitCode = this.#isForbidden ? exitCodes.notAllowed : exitCodes.usage;
     throw new CommandError([...this.issues, unchanged].join('\n'), exitCode);
-  }
-
-  #checkOfError(error: unknown): ConfigurationCheck {
-    if (!(error instanceof SpoolProblem)) throw error;
-    if (error.code === 'queue_not_found')
-      return {
-        ...nothingFound,
-        issues: [{ code: 'forbidden', path: '', message: 'The API key has no access to this queue.' }],
-      };
-    if (error.status !== 404) throw error;
-    this.#canCheck = false;
-    this.warn(
-      'This Spool is too old to check changes before they are made. It may refuse a change after others were applied, and every secret in the file counts as a change.',
-    );
-    return nothingFound;
   }
 }

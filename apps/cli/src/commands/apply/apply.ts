@@ -1,9 +1,10 @@
+import { counted } from '@spool/contracts';
 import type { Command } from 'commander';
 import { readAll, subcommand } from '../../arguments.js';
 import { whenAllowed, withContext, type CommandContext } from '../../context.js';
 import { CommandError, endedEarly, isOutcomeUnknown } from '../../errors.js';
 import { readTextFile } from '../../input/text.js';
-import { formatCounted, type ConfirmOptions } from '../../terminal.js';
+import { type ConfirmOptions } from '../../terminal.js';
 import { ApplyCheck, unchanged } from './apply-check.js';
 import { ApplyFile } from './apply-file.js';
 import { linesOf, type Step } from './changes.js';
@@ -44,7 +45,7 @@ const planSteps = async (context: CommandContext, file: ApplyFile, prune: boolea
 const runSteps = async (context: CommandContext, steps: readonly Step[]): Promise<void> => {
   const { signal, output } = context;
   const { ending } = output.terminal;
-  const all = formatCounted(steps.length, 'change');
+  const all = counted(steps.length, 'change');
   for (const [index, { kind, name, run }] of steps.entries()) {
     const describe = (state: string): string =>
       `Applied: ${index} of ${all}. The change of ${kind} ${name} ${state}. Apply the file again to continue.`;
@@ -73,7 +74,7 @@ const applying =
       for (const line of linesOf(step, namesKinds ? `${step.kind} ${step.name}` : step.name))
         output.note(line);
     const isDryRun = options.dryRun === true;
-    const all = formatCounted(steps.length, 'change');
+    const all = counted(steps.length, 'change');
     if (steps.length > 0 && !isDryRun) {
       await output.confirm(`Apply ${all}?`, options);
       await runSteps(context, steps);

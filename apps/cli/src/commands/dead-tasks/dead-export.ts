@@ -3,10 +3,10 @@ import { createWriteStream } from 'node:fs';
 import { lstat, rename, rm } from 'node:fs/promises';
 import { pipeline } from 'node:stream/promises';
 import type { QueryOf } from '@spool/client';
-import type { ExportFormat, routes } from '@spool/contracts';
+import { counted, type ExportFormat, type routes } from '@spool/contracts';
 import type { CommandContext } from '../../context.js';
 import { endedEarly, usageError } from '../../errors.js';
-import { escapeText, formatCounted, ProgressBar } from '../../terminal.js';
+import { escapeText, ProgressBar } from '../../terminal.js';
 
 /** The options of `spool dead export`, besides its filter. */
 export interface ExportOptions {
@@ -71,7 +71,7 @@ export const exportDeadTasks = async (
     for await (const text of client.deadTasks.export({ ...filter, format }, { signal })) {
       counter.add(text);
       if (file !== undefined)
-        bar.show({ done: counter.count, total: null, text: formatCounted(counter.count, 'task') });
+        bar.show({ done: counter.count, total: null, text: counted(counter.count, 'task') });
       yield text;
     }
   };
@@ -87,7 +87,7 @@ export const exportDeadTasks = async (
   } finally {
     bar.clear();
   }
-  const exported = `Exported ${formatCounted(counter.count, 'dead task')}`;
+  const exported = `Exported ${counted(counter.count, 'dead task')}`;
   if (file !== undefined)
     await output.result({ file, format, tasks: counter.count }, `${exported} to ${file}.`);
   else if (!output.isLost) output.note(`${exported}.`);

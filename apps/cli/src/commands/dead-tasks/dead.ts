@@ -1,5 +1,6 @@
 import { type NewOperation, SpoolProblem } from '@spool/client';
 import {
+  counted,
   type DeadTask,
   type DeadTaskGroup,
   type DeadTaskGroupQuery,
@@ -34,7 +35,7 @@ import {
 } from '../../exact-numbers.js';
 import { RepeatableOption } from '../../option-checks.js';
 import { RelativeArgument } from '../../server-time.js';
-import { type Column, formatCounted, formatError, formatTime, truncate } from '../../terminal.js';
+import { type Column, formatError, formatTime, truncate } from '../../terminal.js';
 import { exportDeadTasks, type ExportOptions } from './dead-export.js';
 import { describeCause } from '../operations/operation-groups.js';
 import { noteDeadOfErrors } from '../operations/other-dead.js';
@@ -50,7 +51,6 @@ import {
 } from '../operations/run-operation.js';
 import { warnOfSideEffects } from '../operations/side-effects.js';
 import { printResults, showTask } from '../tasks/tasks.js';
-import { withReason } from './with-reason.js';
 
 interface DeadFilterOptions {
   readonly queue?: readonly string[];
@@ -87,9 +87,12 @@ const collectSearch = (text: string, before?: RelativeArgument): RelativeArgumen
   );
 };
 
-/** A single value goes into the field that replicas of release 0.5.0 know too. */
+/** Only the field for a single queue puts an operation or an export into that queue's activity. */
 const oneOrSeveral = (name: 'queue' | 'group', values: readonly string[] | undefined) =>
   values === undefined ? {} : { [values.length === 1 ? name : `${name}s`]: values.join(',') };
+
+/** A script may pass an empty reason, which Spool would refuse. */
+const reasonOf = ({ reason }: { readonly reason?: string }) => (reason === '' ? undefined : reason);
 
 const withDeadFilter = (command: Command): Command =>
   command
@@ -319,10 +322,8 @@ const addRestart = (dead: Command): void => {
         warnOfPending(context, preview);
         warnOfEarlierDead(context, preview);
         warnOfSideEffects(context.output, preview);
-        const request = { ids: [...ids], scheduledAt, payload: edited };
-        const { results } = await withReason(context, options.reason, (reason) =>
-          context.client.deadTasks.restart({ ...request, ...reason }),
-        );
+        const request = { ids: [...ids], scheduledAt, payload: edited, reason: reasonOf(options) };
+        const { results } = await context.client.deadTasks.restart(request);
         await printResults(context, results, 'restarted');
         await noteDeadOfErrors(context, preview);
       }),
@@ -349,14 +350,8 @@ const addDelete = (dead: Command): void => {
       warnOfSideEffects(context.output, preview);
       checkMaxCount('delete', ids.length, options);
       const typed = needsTypedCount(deletion, ids.length) ? ids.length : undefined;
-      await context.output.confirm(
-        `Delete ${formatCounted(ids.length, 'dead task')} for good?`,
-        options,
-        typed,
-      );
-      const { results } = await withReason(context, options.reason, (reason) =>
-        context.client.deadTasks.delete(ids, reason),
-      );
+      await context.output.confirm(`Delete ${counted(ids.length, 'dead task')} for good?`, options, typed);
+      const { results } = await context.client.deadTasks.delete(ids, { reason: reasonOf(options) });
       await printResults(context, results, 'deleted');
     }),
   );

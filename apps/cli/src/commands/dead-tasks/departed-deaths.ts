@@ -1,5 +1,5 @@
 import { limits, type Page, type TaskDetail, type TaskSummary } from '@spool/contracts';
-import { RecentMap } from '../../recent-map.js';
+import { LRUCache } from 'lru-cache';
 
 type DepartedState = 'FORWARDED' | 'RESTARTED';
 
@@ -25,7 +25,7 @@ const pagesPerRead = 10;
 
 /** Finds the deaths that the list of dead tasks misses: those that were forwarded, or restarted between two readings. */
 export class DepartedDeaths {
-  private readonly known = new RecentMap<true>(rememberedTasks);
+  private readonly known = new LRUCache<string, true>({ max: rememberedTasks });
   /** The latest end at the first reading, by the database's clock. */
   private readonly startedAfter = new Map<DepartedState, string>();
 

@@ -1,5 +1,8 @@
+import { Readable } from 'node:stream';
+import { finished } from 'node:stream/promises';
 import type { CommandContext } from '../../context.js';
 import { endedEarly, messageOf, usageError } from '../../errors.js';
+import { decode } from '../../input/text.js';
 import { Batch } from './enqueue-batch.js';
 import { InputError, type InputItem, type Source } from './enqueue-input.js';
 import { parseTask, type InvalidItem, type ItemFormat, type ValidTask } from './enqueue-task.js';
@@ -31,6 +34,16 @@ export const describeIssue = ({ file, noun }: Input, { number, line, issue }: In
 
 export const unreadable = ({ file }: Input, error: unknown) =>
   usageError(`${file ?? 'The input'} cannot be read: ${messageOf(error)}`);
+
+/** Reads an input to its end, and throws a CommandError unless it is UTF-8. */
+export const requireText = async ({ signal }: CommandContext, input: Input): Promise<void> => {
+  if (input.source === null) return;
+  try {
+    await finished(Readable.from(decode(input.source.bytes)).resume());
+  } catch (error) {
+    throw endedEarly(signal.aborted ? null : unreadable(input, error), 'Nothing was sent.');
+  }
+};
 
 /** Reads and validates everything behind `skip`, and sends nothing. Returns the number of valid tasks. */
 export const checkInput = async (

@@ -5,8 +5,8 @@ import { readTasks } from './enqueue-csv.js';
 import { parseTask } from './enqueue-task.js';
 
 /** Reads a text byte by byte, so that every place is the end of a chunk. */
-const read = async (text: string, encoding: BufferEncoding = 'utf8') => {
-  const bytes = Readable.from([...Buffer.from(text, encoding)].map((byte) => Buffer.of(byte)));
+const read = async (text: string) => {
+  const bytes = Readable.from([...Buffer.from(text)].map((byte) => Buffer.of(byte)));
   const results: unknown[] = [];
   for await (const item of readTasks(bytes, (warning) => results.push(warning))) {
     const parsed = parseTask(item, { isWholeTask: true, defaults: {}, dedupPrefix: null });
@@ -23,34 +23,30 @@ describe('CSV as the input of whole tasks', () => {
     ['semicolons and no last line break', `threadId;payload\r\nKöln;${cell}`],
     ['tabs and CR', `threadId\tpayload\rKöln\t${cell}\r`],
     ['a title and empty rows', `sep=,\nDead tasks,\n,\nthreadId,payload,\n\nKöln,${cell},\n,,\n`],
-    ['other names and spaces', `Payload, Thread ID\n ${cell} , Köln\n`],
+    ['other names and spaces', `Payload, Thread ID\n ${cell}, Köln\n`],
     ['a second header', `\ufeff"threadId","payload"\n\ufeff"threadId","payload"\nKöln,${cell}\n`],
   ])('may have %s', async (_, text) => {
     expect(await read(text)).toEqual([task]);
   });
 
-  it('may be UTF-16', async () => {
-    expect(await read(`\ufeffthreadId\tpayload\r\nKöln\t${cell}\r\n`, 'utf16le')).toEqual([task]);
-  });
-
   it('names the line and the column of what cannot be read, and the columns that are ignored', async () => {
     const rows = [
       'threadId,payload,Notes',
-      'a,1,"two\nlines"',
+      'a,1,"two\r\nlines"',
       '1.23457E+15,1,',
       'a,,',
       'a,{,',
       'a,[1,2,3]',
-      'Köln,1,',
+      '"a" ,1,',
     ];
-    expect(await read(rows.join('\n'), 'latin1')).toEqual([
+    expect(await read(rows.join('\n'))).toEqual([
       'These columns are ignored: Notes.',
       { threadId: 'a', payload: 1 },
       expect.stringMatching(/^4: column threadId: A spreadsheet has rounded/),
       expect.stringMatching(/^5: column payload: The cell is empty/),
       expect.stringMatching(/^6: column payload: It is not valid JSON/),
       expect.stringMatching(/^7: The row has more cells/),
-      expect.stringMatching(/^8: column threadId: It is not UTF-8/),
+      expect.stringMatching(/^8: A cell has spaces outside its quotes/),
     ]);
   });
 
@@ -117,6 +113,18 @@ describe('CSV as the input of whole tasks', () => {
   it('is refused with a column twice, and where it breaks off', async () => {
     await expect(read('payload,payload\n1,2\n')).rejects.toThrow('appears twice');
     await expect(read('payload,history\n1,"[]')).rejects.toThrow('may be incomplete');
+  });
+
+  it('ends at a row that is too long, behind the rows before it', async () => {
+    const items = readTasks(
+      Readable.from([Buffer.from(`payload\n1\n"${'x'.repeat(5 << 20)}`)]),
+      () => undefined,
+    );
+    expect((await items.next()).value).toMatchObject({ number: 2 });
+    await expect(items.next()).rejects.toMatchObject({
+      number: 3,
+      message: expect.stringContaining('4 MiB'),
+    });
   });
 
   it('is not mistaken for JSON Lines behind a bad line', async () => {

@@ -1,9 +1,8 @@
 import { exportColumns, memberPaths, newTask, unmarkText } from '@spool/contracts';
 import { everyNumber, jsonOf } from '../../exact-numbers.js';
-import { CsvSplitter, delimiters, type CsvRow } from '../../input/csv.js';
+import { completeRowsOf, delimiters, type CsvRow } from '../../input/csv.js';
 import { parseJson } from '../../input/json.js';
 import { isOneTag } from '../../input/settings.js';
-import { findTextIssue } from '../../input/text.js';
 import { InputError, splitLines, type InputItem } from './enqueue-input.js';
 import { findRoundingIssue, invalidRow, isSearched, keyOf, readChosen, readTable } from './enqueue-table.js';
 import { keptMembers } from './enqueue-task.js';
@@ -26,7 +25,7 @@ const delimiterOf = (start: string): string | null | undefined => {
   if (/^\s*[{[]/.test(start)) return null;
   const [beforeJson = '', json] = start.split(/^\{/m, 2);
   const found = delimiters.find((delimiter) =>
-    [...new CsvSplitter(delimiter).rowsOf(beforeJson)].some(isHeader),
+    completeRowsOf(beforeJson, { delimiter, isSpaced: true }).some(isHeader),
   );
   return found ?? (json !== undefined || isSearched(start) ? null : undefined);
 };
@@ -90,7 +89,7 @@ const wholeNumber = /^\d+(?:[.,]0+)?$/;
 const thousands = /^[1-9]\d{0,2}[.,]000$/;
 
 const valueOf = (name: string, cell: string, columns: Columns): Cell => {
-  const issue = findTextIssue(cell) ?? findRoundingIssue(cell);
+  const issue = findRoundingIssue(cell);
   if (issue !== null) return { issue };
   // JSON has no marks within: an apostrophe there belongs to a string.
   const marked = jsonColumns.has(name) ? cell.trimStart() : cell;
@@ -145,5 +144,5 @@ export const readTasks = (source: AsyncIterable<Uint8Array>, warn: Warn): AsyncG
       const columns = columnsOf(header, warn);
       return (row: CsvRow) => itemOf(row, columns);
     };
-    return (texts) => readTable(texts, { delimiter, isHeader, readerOf, isExport });
+    return (texts) => readTable(texts, { delimiter, isSpaced: true, isHeader, readerOf, isExport });
   });

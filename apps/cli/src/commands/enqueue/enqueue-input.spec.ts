@@ -27,16 +27,6 @@ describe('The lines of a file', () => {
       expect(await all(readLines(chunksOf('{"é":"注"}\r\n\n2\n"last"', size)))).toEqual(lines);
   });
 
-  it('are refused one by one if they are not UTF-8', async () => {
-    const lines = await all(readLines(chunksOf(Buffer.from('1\n2\n"Müller"\n4', 'latin1'), 1_000)));
-    expect(lines.map(parse)).toMatchObject([
-      { task: { payload: 1 } },
-      { task: { payload: 2 } },
-      { number: 3, issue: expect.stringContaining('It is not UTF-8') },
-      { task: { payload: 4 } },
-    ]);
-  });
-
   it('leave a member that is null to the options, except a thread', () => {
     const text = '{"payload":null,"dedupKey":null,"delayMs":null,"threadId":null}';
     const format = { isWholeTask: true, defaults: { delayMs: 5, threadId: 't' }, dedupPrefix: 'import-' };

@@ -58,12 +58,12 @@ export class InputError extends Error {
 }
 
 /** A payload has 256 KiB as compact JSON. Spaces and escapes may make its text longer. */
-const maxItemCharacters = 4 * 1024 * 1024;
+export const maxItemCharacters = 4 * 1024 * 1024;
 
-/** Throws an InputError for an item that is too long to hold. */
-export const checkLength = (number: number, characters: number): void => {
-  if (characters <= maxItemCharacters) return;
-  throw new InputError(number, 'It is longer than 4 MiB: is each task on a line of its own?');
+export const tooLongIssue = 'It is longer than 4 MiB: is each task on a line of its own?';
+
+const checkLength = (number: number, characters: number): void => {
+  if (characters > maxItemCharacters) throw new InputError(number, tooLongIssue);
 };
 
 /** For a line that cannot be read. A CR does not end a line, because valid JSON may have it as white space. */

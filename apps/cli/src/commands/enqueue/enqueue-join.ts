@@ -1,8 +1,7 @@
 import { SpoolProblem, type SpoolClient } from '@spool/client';
-import { limits } from '@spool/contracts';
+import { counted, limits } from '@spool/contracts';
 import { whenAllowed, type CommandContext } from '../../context.js';
 import { endedEarly, usageError } from '../../errors.js';
-import { formatCounted } from '../../terminal.js';
 import { Batch, inFirstRunOrder, maxBatchBytes } from './enqueue-batch.js';
 import type { ValidTask } from './enqueue-task.js';
 import { warnOfEarlyExpiry } from '../operations/side-effects.js';
@@ -25,7 +24,7 @@ export class JoinBatch {
   check(): void {
     if (this.#batch.tasks.length === 0) throw usageError('A join needs at least one task. Nothing was sent.');
     if (!this.#isTooLarge) return;
-    const most = `${formatCounted(limits.batchItems, 'task')} and ${maxBatchBytes / 1024 / 1024} MiB`;
+    const most = `${counted(limits.batchItems, 'task')} and ${maxBatchBytes / 1024 / 1024} MiB`;
     throw usageError(
       `A join starts with at most ${most}. Let its tasks add more as follow-ups. Nothing was sent.`,
     );
@@ -46,7 +45,7 @@ export class JoinBatch {
     const ids = tasks.map((task) => response.tasks[ordered.indexOf(task)]?.id);
     const { join } = response;
     warnOfEarlyExpiry(output, response.tasks);
-    const summary = `Enqueued ${formatCounted(ids.length, 'task')} in ${queue} as join ${join.id}.`;
+    const summary = `Enqueued ${counted(ids.length, 'task')} in ${queue} as join ${join.id}.`;
     output.terminal.ending.describe = () => summary;
     const range = { first: tasks[0]?.number, last: tasks.at(-1)?.number };
     if (output.isJson) await output.jsonLine({ ...range, tasks: ids.length, deduplicated: 0, ids, join });

@@ -28,6 +28,10 @@ describe('The rows of CSV as payloads', () => {
     ]);
   });
 
+  it('keep the spaces of a cell, and the quotes within it', async () => {
+    expect(await read('a,b\r x ,5" disk\n')).toEqual([{ payload: { a: ' x ', b: '5" disk' } }]);
+  });
+
   it('have no thread without a column or a value for it', async () => {
     expect(await read('name\nAnn\na;b\n')).toEqual([
       { payload: { name: 'Ann' } },
@@ -41,6 +45,7 @@ describe('The rows of CSV as payloads', () => {
 
   it.each([
     ['a,b\n1\n', '2: The row has fewer cells'],
+    ['a,b\n1, "x"\n', '2: A cell has spaces outside'],
     ['Orders\na;b\n', '2: The row has more cells'],
     ['Orders,\na,b\n', '2: Column 2 has no name'],
   ])('are not misread from %j', async (text, issue) => {

@@ -1,5 +1,4 @@
 import { delimiters, type CsvRow } from '../../input/csv.js';
-import { findTextIssue } from '../../input/text.js';
 import { InputError, oneLineAdvice, type InputItem } from './enqueue-input.js';
 import {
   findRoundingIssue,
@@ -29,7 +28,7 @@ const delimiterOf = (start: string, threadColumn: string | undefined): string =>
   if (delimiters.includes(named)) return named;
   const [best] = delimiters
     .map((delimiter) => {
-      const rows = firstRowsOf(start, delimiter);
+      const rows = firstRowsOf(start, { delimiter, isSpaced: true });
       const header = rows.find((row) => hasColumn(row, threadColumn));
       const width = (header ?? rows.find(({ cells }) => cells.length > 1))?.cells.length ?? 0;
       const even = rows.filter(({ cells }) => cells.length === width).length;
@@ -49,8 +48,6 @@ const delimiterOf = (start: string, threadColumn: string | undefined): string =>
 
 /** The names of the columns; empty for one without a name. Throws an InputError. */
 const namesOf = ({ line, cells }: CsvRow): string[] => {
-  const issue = findTextIssue(cells.join());
-  if (issue !== null) throw new InputError(line, issue);
   const names = cells.map((cell) => cell.trim());
   const seen = new Set<string>();
   for (const name of names) {
@@ -74,12 +71,9 @@ const readerOf = (header: CsvRow, threadColumn: string | undefined, remarks: Rem
     );
   remarks.note(`Line ${header.line} is the header: ${named.join(', ')}.`);
   const width = names.findLastIndex((name) => name !== '') + 1;
-  // A header such as `a, b` shows that a space belongs to the delimiter.
-  const isSpaced = width > 1 && header.cells.slice(1, width).every((cell) => cell.startsWith(' '));
   let hasWarned = false;
   return (row: CsvRow): InputItem => {
-    const { line } = row;
-    const cells = isSpaced ? row.cells.map((cell) => cell.trimStart()) : row.cells;
+    const { line, cells } = row;
     const unnamed = cells.findIndex((cell, place) => names[place] === '' && cell.trim() !== '');
     if (unnamed !== -1)
       return invalidRow(
@@ -89,7 +83,7 @@ const readerOf = (header: CsvRow, threadColumn: string | undefined, remarks: Rem
     if (cells.length < width)
       return invalidRow(row, `The row has fewer cells than the header, which has ${width}.`);
     const threadId = (cells[thread] ?? '').trim();
-    const issue = findTextIssue(cells.join()) ?? findRoundingIssue(threadId);
+    const issue = findRoundingIssue(threadId);
     if (issue !== null) return invalidRow(row, issue);
     if (thread !== -1 && threadId === '' && !hasWarned) {
       remarks.warn(
@@ -118,6 +112,12 @@ const findHeader = (rows: readonly CsvRow[], threadColumn: string | undefined): 
     : rows[0];
 };
 
+/** A header such as `a, b` shows that a space belongs to the delimiter. */
+const hasSpaces = (cells: readonly string[] = []): boolean => {
+  const width = cells.findLastIndex((cell) => cell.trim() !== '') + 1;
+  return width > 1 && cells.slice(1, width).every((cell) => cell.startsWith(' '));
+};
+
 /** Reads each row of CSV as a task whose payload has a text for each column. It holds one row at most. */
 export const readRowsAsPayloads = (
   source: AsyncIterable<Uint8Array>,
@@ -129,11 +129,15 @@ export const readRowsAsPayloads = (
       throw new InputError(1, `It looks like JSON, and --rows reads CSV: leave --rows out. ${oneLineAdvice}`);
     if (!isWhole && !isSearched(start)) return undefined;
     const delimiter = delimiterOf(start, threadColumn);
-    const rows = firstRowsOf(start, delimiter).filter(({ cells }) => !/^sep=.?$/.test(cells[0] ?? ''));
+    const rows = firstRowsOf(start, { delimiter, isSpaced: true }).filter(
+      ({ cells }) => !/^sep=.?$/.test(cells[0] ?? ''),
+    );
     const first = findHeader(rows, threadColumn)?.line ?? 1;
+    const header = firstRowsOf(start, { delimiter, isSpaced: false }).find(({ line }) => line === first);
     return (texts) =>
       readTable(texts, {
         delimiter,
+        isSpaced: hasSpaces(header?.cells),
         isHeader: ({ line }) => line >= first,
         readerOf: (row) => readerOf(row, threadColumn, remarks),
       });

@@ -1,7 +1,8 @@
 import { SpoolProblem, type NewTask } from '@spool/client';
+import { counted } from '@spool/contracts';
 import { whenAllowed, type CommandContext } from '../../context.js';
 import { CommandError, endedEarly, exitCodes, isOutcomeUnknown } from '../../errors.js';
-import { formatCounted, ProgressBar } from '../../terminal.js';
+import { ProgressBar } from '../../terminal.js';
 import { Batch, inFirstRunOrder } from './enqueue-batch.js';
 import { describeIssue, unreadable, type Input, type Pass } from './enqueue-check.js';
 import { InputError, type InputItem } from './enqueue-input.js';
@@ -49,7 +50,7 @@ export class BulkEnqueue {
     } finally {
       this.#bar.clear();
     }
-    ending.describe = () => `Accepted: ${formatCounted(this.accepted, 'task')}. The whole input is done.`;
+    ending.describe = () => `Accepted: ${counted(this.accepted, 'task')}. The whole input is done.`;
   }
 
   async #addAll(): Promise<void> {
@@ -108,7 +109,7 @@ export class BulkEnqueue {
     if (this.ids.length + ids.length <= maxShownIds) this.ids.push(...ids);
     if (output.isJson) await output.jsonLine({ first, last, tasks: ids.length, deduplicated, ids });
     const { source } = this.input;
-    const text = formatCounted(this.accepted, 'task');
+    const text = counted(this.accepted, 'task');
     this.#bar.show({ done: source?.readBytes() ?? 0, total: source?.size ?? null, text });
   }
 
@@ -131,7 +132,7 @@ export class BulkEnqueue {
     if (changed !== undefined) {
       const { number } = changed;
       const issue = `It differs from ${this.#place(number)} of an earlier run with this --dedup-prefix. Enqueue only the new and the changed tasks, with another prefix.`;
-      const accepted = `Accepted before that: ${formatCounted(this.accepted, 'task')}.`;
+      const accepted = `Accepted before that: ${counted(this.accepted, 'task')}.`;
       const lines = [describeIssue(this.input, { number, issue }), refused, accepted];
       throw new CommandError(lines.join('\n'), exitCodes.refused);
     }
@@ -172,7 +173,7 @@ export class BulkEnqueue {
   #describeAccepted(last: number): string {
     if (this.accepted === 0) return 'Nothing was accepted.';
     const range = this.#describeRange(this.options.skip + 1, last);
-    return `Accepted: ${formatCounted(this.accepted, 'task')}, ${range}. Continue with --skip ${last}.`;
+    return `Accepted: ${counted(this.accepted, 'task')}, ${range}. Continue with --skip ${last}.`;
   }
 
   #describeRange(first: number, last: number): string {

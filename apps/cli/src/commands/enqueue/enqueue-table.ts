@@ -1,7 +1,7 @@
 /** What the two readers of CSV share: that of whole tasks, and that of rows as payloads. */
-import { CsvSplitter, isBlank, type CsvRow } from '../../input/csv.js';
+import { completeRowsOf, isBlank, readRows, type CsvFormat, type CsvRow } from '../../input/csv.js';
 import { decode } from '../../input/text.js';
-import { checkLength, InputError, type InputItem } from './enqueue-input.js';
+import { InputError, maxItemCharacters, tooLongIssue, type InputItem } from './enqueue-input.js';
 import { SummaryRows } from './enqueue-summary-rows.js';
 
 /** A title or notes may stand above the header. */
@@ -13,10 +13,8 @@ export const isSearched = (start: string): boolean =>
   start.length > headerSearchCharacters || start.split(/\r\n?|\n/).length > headerSearchLines;
 
 /** The rows among which the header is, however much of the text has arrived. */
-export const firstRowsOf = (start: string, delimiter: string): CsvRow[] =>
-  [...new CsvSplitter(delimiter).rowsOf(start)].filter(
-    (row) => row.line <= headerSearchLines && !isBlank(row),
-  );
+export const firstRowsOf = (start: string, format: CsvFormat): CsvRow[] =>
+  completeRowsOf(start, format).filter((row) => row.line <= headerSearchLines && !isBlank(row));
 
 /** People write `Thread ID` or `thread_id` for `threadId`. */
 export const keyOf = (name: string): string => name.toLowerCase().replaceAll(/[\s_-]/g, '');
@@ -48,20 +46,13 @@ export async function* readChosen(
   }
 }
 
-async function* readRows(texts: AsyncIterable<string>, delimiter: string): AsyncGenerator<CsvRow> {
-  const splitter = new CsvSplitter(delimiter);
-  for await (const text of texts) {
-    yield* splitter.rowsOf(text);
-    checkLength(splitter.rowLine, splitter.rowCharacters);
-  }
-  if (splitter.isQuoted)
-    throw new InputError(splitter.rowLine, 'A quote is not closed: the file may be incomplete.');
-  yield splitter.endRow();
-}
+const csvIssues = {
+  'open quote': 'A quote is not closed: the file may be incomplete.',
+  'too long': tooLongIssue,
+};
 
 /** A CSV file with a header. */
-export interface Table {
-  readonly delimiter: string;
+export interface Table extends CsvFormat {
   readonly isHeader: (row: CsvRow) => boolean;
   /** Makes the reader of the rows below a header. Throws an InputError for an invalid header. */
   readonly readerOf: (header: CsvRow) => (row: CsvRow) => InputItem;
@@ -81,22 +72,33 @@ const findWideRow = (row: CsvRow, { line, cells: { length: width } }: CsvRow): I
       )
     : null;
 
+/** The parser keeps quotes as text if they have spaces around them, which the writer hardly meant. */
+const paddedQuotes = /^\s+".*"\s*$|^".*"\s+$/s;
+
+const findPaddedQuotes = (row: CsvRow): InputItem | null =>
+  row.cells.some((cell) => paddedQuotes.test(cell))
+    ? invalidRow(row, 'A cell has spaces outside its quotes: remove them.')
+    : null;
+
 /** Reads the rows below the header. Files that were joined have a header each. */
 export async function* readTable(
   texts: AsyncIterable<string>,
-  { delimiter, isHeader, readerOf, isExport }: Table,
+  { isHeader, readerOf, isExport, ...format }: Table,
 ): AsyncGenerator<InputItem> {
   let header: { readonly row: CsvRow; readonly text: string; read(row: CsvRow): InputItem } | undefined;
   let summaries: SummaryRows | undefined;
   try {
-    for await (const row of readRows(texts, delimiter)) {
+    for await (const row of readRows(texts, format, maxItemCharacters)) {
+      if ('issue' in row) throw new InputError(row.line, csvIssues[row.issue]);
       if (isBlank(row)) continue;
       if (isHeader(row) && (header === undefined || textOf(row) === header.text)) {
+        const padded = header === undefined ? findPaddedQuotes(row)?.issue : undefined;
+        if (padded !== undefined) throw new InputError(row.line, padded);
         header ??= { row, text: textOf(row), read: readerOf(row) };
         yield* summaries?.end() ?? [];
         summaries = isExport?.(row) === true ? undefined : new SummaryRows(header.row.cells);
       } else if (header !== undefined) {
-        const item = findWideRow(row, header.row) ?? header.read(row);
+        const item = findWideRow(row, header.row) ?? findPaddedQuotes(row) ?? header.read(row);
         yield* summaries?.take({ cells: row.cells, item }) ?? [item];
       }
     }

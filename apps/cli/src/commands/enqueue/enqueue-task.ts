@@ -10,7 +10,7 @@ import {
 import { everyNumber, hasMembers, jsonOf, noNumber, prepareTask } from '../../exact-numbers.js';
 import { parseJson, type ParsedJson } from '../../input/json.js';
 import { readMembers, wholeNumbersAsText } from '../../input/settings.js';
-import { findTextIssue, lineAt, lineEnd } from '../../input/text.js';
+import { lineAt } from '../../input/text.js';
 import { findLineEndIssue, oneLineAdvice, type InputItem } from './enqueue-input.js';
 
 /** How items become tasks. */
@@ -114,8 +114,6 @@ export const parseTask = (item: InputItem, format: ItemFormat): ValidTask | Inva
     issue,
     line: line === undefined ? undefined : line + lineInText - 1,
   });
-  const textIssue = findTextIssue(text);
-  if (textIssue !== null) return refuse(textIssue, text.split(lineEnd).findIndex(findTextIssue) + 1);
   if (line !== undefined && text.trim() === '')
     return refuse(
       'The array has a comma without an element, such as a trailing comma: remove the extra comma.',

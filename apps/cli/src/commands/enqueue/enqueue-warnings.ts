@@ -1,12 +1,12 @@
 import { isObject, newTask, type QueueConfiguration } from '@spool/contracts';
+import { LRUCache } from 'lru-cache';
 import type { CommandContext } from '../../context.js';
 import { numbersSpeltBy } from '../../input/number-spellings.js';
-import { RecentMap } from '../../recent-map.js';
 import { firstRunOf } from './enqueue-batch.js';
 import type { ValidTask } from './enqueue-task.js';
 
-/** Bounds the memory: the threads and keys that were seen longest ago are forgotten. */
-const rememberedKeys = 100_000;
+/** Bounds the memory for threads and keys. With `max`, the cache would allocate it all, even for one task. */
+const rememberedKeys = { maxSize: 100_000, sizeCalculation: () => 1 };
 /** Spool compares these as text, and a spreadsheet formats them as numbers. */
 const keyNames = ['threadId', 'limitKey', 'dedupKey'] as const;
 const maxSpellingWarnings = 10;
@@ -34,8 +34,11 @@ export interface Reading {
 export class EnqueueWarnings {
   readonly #printed = new Set<string>();
   readonly #scopes = new Map<string, QueueConfiguration['threadScope'] | null>();
-  readonly #latestRuns = new RecentMap<number>(rememberedKeys);
-  readonly #spellings = keyNames.map((name) => ({ name, seen: new RecentMap<Spelling>(rememberedKeys) }));
+  readonly #latestRuns = new LRUCache<string, number>(rememberedKeys);
+  readonly #spellings = keyNames.map((name) => ({
+    name,
+    seen: new LRUCache<string, Spelling>(rememberedKeys),
+  }));
   readonly #doubtfulSpellings = new Set<string>();
   #count = 0;
   #arrayLine: number | null = null;

@@ -1,4 +1,4 @@
-import { dedupMatch, finalTask, limits, type DedupMode, type NewTaskInput } from '@spool/contracts';
+import { counted, dedupMatch, finalTask, limits, type DedupMode, type NewTaskInput } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import {
   durationArgument,
@@ -13,8 +13,7 @@ import { withContext, type CommandContext } from '../../context.js';
 import { CommandError, exitCodes, usageError } from '../../errors.js';
 import { numbersKeptBy, type NumberOptions } from '../../exact-numbers.js';
 import { taskArgument } from '../../input/task-text.js';
-import { formatCounted } from '../../terminal.js';
-import { checkInput, describeIssue, type Input, type Pass } from './enqueue-check.js';
+import { checkInput, describeIssue, requireText, type Input, type Pass } from './enqueue-check.js';
 import { readTasks } from './enqueue-csv.js';
 import { enqueueHelp } from './enqueue-help.js';
 import { openSource, readElements, readLines, type Source } from './enqueue-input.js';
@@ -109,7 +108,7 @@ const printSummary = async (
   if (!output.isJson) {
     const existing = deduplicated === 0 ? '' : `, ${deduplicated} of which were there already`;
     const shown = ids.length === accepted && accepted > 0 ? `: ${ids.join(', ')}` : '';
-    await output.line(`Enqueued ${formatCounted(accepted, 'task')} in ${queue}${existing}${shown}.`);
+    await output.line(`Enqueued ${counted(accepted, 'task')} in ${queue}${existing}${shown}.`);
   }
   if (invalid > 0) throw new CommandError(`Invalid tasks that were left out: ${invalid}.`, exitCodes.usage);
 };
@@ -124,9 +123,9 @@ const dryRun = async (context: CommandContext, pass: Pass, join?: JoinBatch): Pr
   if (flaws.length === 0) join?.check();
   await output.result(
     { good, bad: flaws.length, flaws },
-    `Good: ${formatCounted(good, 'task')}; nothing was sent.`,
+    `Good: ${counted(good, 'task')}; nothing was sent.`,
   );
-  if (flaws.length > 0) throw usageError(`Bad: ${formatCounted(flaws.length, pass.input.noun)}.`);
+  if (flaws.length > 0) throw usageError(`Bad: ${counted(flaws.length, pass.input.noun)}.`);
 };
 
 const maxShownIssues = 10;
@@ -139,8 +138,7 @@ const requireValid = async (context: CommandContext, pass: Pass): Promise<void> 
     bad += 1;
     if (bad <= maxShownIssues) issues.push(describeIssue(pass.input, item));
   });
-  if (bad > issues.length)
-    issues.push(`Bad: ${formatCounted(bad, pass.input.noun)}. --dry-run lists them all.`);
+  if (bad > issues.length) issues.push(`Bad: ${counted(bad, pass.input.noun)}. --dry-run lists them all.`);
   if (bad > 0) throw usageError([...issues, 'Nothing was accepted.'].join('\n'));
 };
 
@@ -185,8 +183,10 @@ const enqueueAll = async (
   if (join !== undefined) return await enqueueJoin(context, queue, first, join);
   if (options.dryRun === true) return await dryRun(context, first);
   // A pipe can be read only once.
-  const isCheckedFirst = first.input.source?.size !== null && options.keepGoing !== true;
+  const isRepeatable = first.input.source?.size !== null;
+  const isCheckedFirst = isRepeatable && options.keepGoing !== true;
   if (isCheckedFirst) await requireValid(context, first);
+  else if (isRepeatable) await requireText(context, await open());
   const pass = isCheckedFirst ? { ...options, input: await open(), warnings: null } : first;
   const enqueue = new BulkEnqueue(context, queue, pass);
   await enqueue.run();

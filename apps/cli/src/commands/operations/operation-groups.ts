@@ -1,6 +1,7 @@
 /** Says what a restart with a canary for each error group has done about each error. */
 import {
   changedCounts,
+  counted,
   currentPhrases,
   type OperationDetail,
   type OperationGroup,
@@ -8,7 +9,7 @@ import {
   type RetryingTask,
 } from '@spool/contracts';
 import type { CommandContext } from '../../context.js';
-import { formatCounted, formatTime, type Column } from '../../terminal.js';
+import { formatTime, type Column } from '../../terminal.js';
 import { describeTerms } from '../queues/limit-texts.js';
 import { formatGroupCause } from '../tasks/error-names.js';
 
@@ -42,7 +43,7 @@ const describeResult = (group: OperationGroup): string => {
   const own = counts.flatMap(([count, text]) => (count > 0 ? `${count.toLocaleString('en')} ${text}` : []));
   // The tasks behind a group can be its own, which are counted already.
   if (behind === 0 || behind === blocked) return own.join(', ');
-  return `${own.join(', ')}; ${formatCounted(behind, 'task')} behind this group in all`;
+  return `${own.join(', ')}; ${counted(behind, 'task')} behind this group in all`;
 };
 
 /** A group stays `stopped` when others restart its tasks, which would mislead once all of them have completed. */
@@ -95,7 +96,7 @@ const describeAnyway = (resume: string, { group, wouldPass }: OperationGroup): s
   `To go on without a canary: ${resume} --group ${group} --anyway` +
   (wouldPass === 0
     ? ''
-    : ` (${formatCounted(wouldPass, 'task')} would then run before an earlier task of the same thread, which stays dead)`);
+    : ` (${counted(wouldPass, 'task')} would then run before an earlier task of the same thread, which stays dead)`);
 
 /** Why an operation is paused, and the commands that let it go on. */
 export const describePause = ({ id, groups = [] }: OperationDetail): string => {
@@ -106,7 +107,7 @@ export const describePause = ({ id, groups = [] }: OperationDetail): string => {
     `After a fix, begin with the tasks that died and go on in order: ${resume} --group ${group} --dead-first`;
   if (next !== undefined)
     return (
-      `Operation ${id} is paused, because tasks of ${stopped.length} of ${formatCounted(groups.length, 'error group')} died again.\n` +
+      `Operation ${id} is paused, because tasks of ${stopped.length} of ${counted(groups.length, 'error group')} died again.\n` +
       (next.deadCanaries.length === 0
         ? 'After a fix, try more tasks'
         : `${again(next)}\nTo try more tasks instead`) +

@@ -1,6 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import {
   changedCounts,
+  counted,
   currentPhrases,
   describeAllClear,
   describeUndoEffects,
@@ -22,7 +23,6 @@ import { listCommand, printList, subcommand, type PagingOptions } from '../../ar
 import { withContext, type CommandContext } from '../../context.js';
 import { CommandError, endedEarly, exitCodes, usageError } from '../../errors.js';
 import {
-  formatCounted,
   formatError,
   formatTime,
   ProgressBar,
@@ -42,7 +42,7 @@ import { ifReadable } from './side-effects.js';
 
 /** A filter of a later release can have any JSON. */
 const describeFilterValue = (name: string, value: unknown): string => {
-  if (name === 'ids' && Array.isArray(value)) return formatCounted(value.length, 'id');
+  if (name === 'ids' && Array.isArray(value)) return counted(value.length, 'id');
   return typeof value === 'string' ? value : JSON.stringify(value);
 };
 
@@ -156,13 +156,13 @@ export const printOutcome = async (context: CommandContext, operation: Operation
   const since = passed + failedAgain === 0 ? '' : `, ${passed} passed and ${failedAgain} failed again since`;
   const not = failed === 0 ? '' : `, ${failed} not`;
   const now = changedCounts(operation) === null ? '' : ` Now: ${describeCurrent(operation)}.`;
-  const sentence = `Operation ${id}: ${formatCounted(done, unitOf(action))} ${verb}${since}${not}.${now}`;
+  const sentence = `Operation ${id}: ${counted(done, unitOf(action))} ${verb}${since}${not}.${now}`;
   await context.output.result(operation, sentence);
   await printGroups(context, operation);
   noteOtherDead(context, operation);
   if (state === 'cancelled') throw new CommandError(`Operation ${id} was cancelled.`, exitCodes.refused);
   if (failed === 0) return;
-  const message = `${formatCounted(failed, unitOf(action))} could not be ${verb}: spool operations tasks ${id} --outcome failed`;
+  const message = `${counted(failed, unitOf(action))} could not be ${verb}: spool operations tasks ${id} --outcome failed`;
   throw new CommandError(message, exitCodes.refused);
 };
 
@@ -182,7 +182,7 @@ const hasEnded = (operation: OperationDetail, { verify }: FollowOptions): boolea
 const progressOf = ({ action, state, total, done, failed, undone, verified }: OperationDetail) => {
   const { passed, failedAgain } = verified;
   const since = passed + failedAgain === 0 ? '' : `, ${passed} passed, ${failedAgain} failed again`;
-  const text = `${state}: ${done.toLocaleString('en')} of ${formatCounted(total, unitOf(action))}${since}`;
+  const text = `${state}: ${done.toLocaleString('en')} of ${counted(total, unitOf(action))}${since}`;
   return { done: done + failed + undone, total, text };
 };
 

@@ -1,6 +1,7 @@
 import type { NewOperation } from '@spool/client';
 import {
   actionTraits,
+  counted,
   coversEverything,
   createConfirmed,
   describeExcess,
@@ -17,7 +18,7 @@ import type { Command } from 'commander';
 import { wholeNumberArgument } from '../../arguments.js';
 import type { CommandContext } from '../../context.js';
 import { CommandError, exitCodes, usageError } from '../../errors.js';
-import { formatCounted, maxNamedQueues, type ConfirmOptions } from '../../terminal.js';
+import { maxNamedQueues, type ConfirmOptions } from '../../terminal.js';
 import { describeGroup } from './operation-groups.js';
 import { followOperation, printOutcome, type FollowOptions } from './operations.js';
 import { warnOfSideEffects } from './side-effects.js';
@@ -68,7 +69,7 @@ export const warnOfEarlierDead = (
   const { threadCount, sample } = earlierDead;
   const tasks = sample.map(({ id, threadId }) => `task ${id} of ${threadId}`).join(', ');
   output.warning(
-    `In ${formatCounted(threadCount, 'thread')}, an earlier task stays dead: ${tasks}${threadCount > sample.length ? ', …' : ''}. ` +
+    `In ${counted(threadCount, 'thread')}, an earlier task stays dead: ${tasks}${threadCount > sample.length ? ', …' : ''}. ` +
       (action === 'restart'
         ? 'To restart the dead tasks of a thread in their order, use spool dead restart --thread ID.'
         : 'To keep the order, pause the queue, restart its dead tasks, retry, and then resume it.'),
@@ -81,7 +82,7 @@ export const warnOfHolds = ({ output }: CommandContext, { heldThreads }: Operati
   const { count, waiting, sample } = heldThreads;
   const names = `${sample.map(({ threadId }) => threadId).join(', ')}${count > sample.length ? ', …' : ''}`;
   output.warning(
-    `${formatCounted(count, 'thread')} (${names}) with ${formatCounted(waiting, 'waiting task')} will stay held. ` +
+    `${counted(count, 'thread')} (${names}) with ${counted(waiting, 'waiting task')} will stay held. ` +
       'To delete a dead task and release its thread, use spool bulk drop.',
   );
 };
@@ -106,7 +107,7 @@ const describeQueues = (preview: OperationPreview): string => {
   const inOthers = others.reduce((sum, { count }) => sum + count, 0);
   return [
     ...named.map(({ queue, count }) => `${count} of ${queue}`),
-    ...(others.length === 0 ? [] : [`${inOthers} of ${formatCounted(others.length, 'more queue')}`]),
+    ...(others.length === 0 ? [] : [`${inOthers} of ${counted(others.length, 'more queue')}`]),
   ].join(', ');
 };
 
@@ -117,9 +118,7 @@ const noteGroups = ({ output }: CommandContext, preview: OperationPreview): void
   const shown = named.size === queues.length ? groups : groups.filter(({ queue }) => named.has(queue));
   for (const group of shown) output.note(describeGroup(group));
   if (shown.length < groupCount)
-    output.note(
-      `Not shown: ${formatCounted(groupCount - shown.length, 'error group')}. See spool dead groups.`,
-    );
+    output.note(`Not shown: ${counted(groupCount - shown.length, 'error group')}. See spool dead groups.`);
 };
 
 const tooMany = (action: OperationAction, maxCount: number): CommandError =>
@@ -187,7 +186,7 @@ export const runOperation = async (
   );
   const { eligible } = preview;
   const byQueue = describeQueues(preview);
-  const subjects = `${formatCounted(eligible, subject)}${byQueue === '' ? '' : ` (${byQueue})`}`;
+  const subjects = `${counted(eligible, subject)}${byQueue === '' ? '' : ` (${byQueue})`}`;
   noteGroups(context, preview);
   for (const { code, count } of preview.notEligible) output.note(`${count} left out: ${code}`);
   warnOfHolds(context, preview);

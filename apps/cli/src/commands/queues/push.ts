@@ -13,7 +13,7 @@ import {
 import { withContext, type CommandContext } from '../../context.js';
 import { CommandError, exitCodes, usageError } from '../../errors.js';
 import { numbersKeptBy, type NumberOptions } from '../../exact-numbers.js';
-import { decode, fileError, findTextIssue } from '../../input/text.js';
+import { decode, fileError, unreadableFile } from '../../input/text.js';
 import { formatDuration, formatError, formatTime, type ConfirmOptions, type Detail } from '../../terminal.js';
 import { openSource } from '../enqueue/enqueue-input.js';
 
@@ -31,7 +31,6 @@ interface PushOptions {
 
 /** The push of a queue as lines of a detail view; none without one. */
 export const pushDetails = ({ push }: Queue): Detail[] =>
-  // The service of an earlier release has no such member.
   push
     ? [
         ['pushes to', push.url],
@@ -47,15 +46,18 @@ const maxFileCharacters = 128 * 1024;
 /** The lines of a file, or of standard input for `-`, that are not empty. Throws a usage error without any. */
 const readLines = async ({ output }: CommandContext, file: string) => {
   const name = file === '-' ? 'standard input' : file;
+  const { bytes } = await openSource(file, output.terminal);
   let whole = '';
-  for await (const part of decode((await openSource(file, output.terminal)).bytes)) {
-    whole += part;
-    if (whole.length > maxFileCharacters) throw usageError(`${name} is larger than 128 KiB.`);
+  try {
+    for await (const part of decode(bytes)) {
+      whole += part;
+      if (whole.length > maxFileCharacters) throw new Error('it is larger than 128 KiB.');
+    }
+  } catch (error) {
+    throw output.terminal.signal.aborted ? error : unreadableFile(name, error);
   }
   const lines = whole.split(/\r\n?|\n/).flatMap((text, index) => {
     const refuse = (issue: string) => fileError(name, index + 1, issue);
-    const issue = findTextIssue(text);
-    if (issue !== null) throw refuse(issue);
     return text.trim() === '' ? [] : { text: text.trim(), refuse };
   });
   if (lines.length === 0) throw usageError(`${name} is empty.`);

@@ -9,14 +9,13 @@ import {
   type QueuePushRequest,
   settingsOfQueue,
   splitUnknown,
-  withoutUnusedSettings,
   withShortRetention,
 } from '@spool/contracts';
 import type { CommandContext } from '../../context.js';
 import type { ApplyCheck } from '../apply/apply-check.js';
 import type { ApplyFile, Entry } from '../apply/apply-file.js';
-import { differs, givenValue, type Describe, type SettingChange, type Step } from '../apply/changes.js';
-import { describeUnknown, onlyVersion, queuePatchOf, unknownOfQueue } from '../apply/later-settings.js';
+import { differs, givenValue, type SettingChange, type Step } from '../apply/changes.js';
+import { issuesOfUnknown, unknownOfQueue } from '../apply/later-settings.js';
 
 type WantedQueue = Entry<QueueConfiguration>;
 
@@ -28,9 +27,6 @@ export const configurationOf = (queue: Queue): QueueConfiguration => {
   const { known } = splitUnknown(queueConfiguration, settingsOfQueue(queue));
   return queueConfiguration.safeParse(known).data ?? (known as QueueConfiguration);
 };
-
-const requestOf = (wanted: QueueConfiguration) =>
-  withShortRetention({ ...withoutUnusedSettings(wanted), retention: wanted.retention });
 
 const withoutSecrets = (
   { secret = hiddenValue, ...push }: QueuePushRequest,
@@ -85,29 +81,6 @@ const newSettingsOf = (wanted: QueueConfiguration): SettingChange[] =>
 const keptHeadersOf = ({ push }: QueueConfiguration, present: Queue | undefined): string[] =>
   push === null || push.headers !== undefined ? [] : Object.keys(present?.push?.headers ?? {});
 
-/** Leaving it out keeps the signing secret too, and the service of an earlier release refuses the member. */
-const withoutKeptSecret = (wanted: QueueConfiguration, present: Queue | undefined): QueueConfiguration =>
-  wanted.push?.secret === hiddenValue && present?.push
-    ? { ...wanted, push: { ...wanted.push, secret: undefined } }
-    : wanted;
-
-/** The patch that keeps the unknown settings of a queue; null if it has none. */
-const patchOfNewer = (present: Queue, wanted: QueueConfiguration, describe: Describe, check: ApplyCheck) => {
-  const unknown = unknownOfQueue(present);
-  if (unknown.length === 0) return null;
-  const before = configurationOf(present);
-  check.warn(describe([], `${describeUnknown(unknown)} The file does not reset them.`));
-  // No patch can remove this member.
-  if (before.retention.cancelledMs !== undefined && wanted.retention.cancelledMs === undefined)
-    check.issues.push(
-      describe(
-        ['retention'],
-        'This command cannot remove "cancelledMs" and keep the settings that it does not know. Set "cancelledMs", or upgrade the command.',
-      ),
-    );
-  return queuePatchOf(before, wanted);
-};
-
 /** The queues of a file beside those of Spool. */
 export class QueueApply {
   /** The configuration of every queue after the file is applied. */
@@ -160,10 +133,9 @@ export class QueueApply {
       }));
   }
 
-  async #planPut({ name, settings: given, describe }: WantedQueue, check: ApplyCheck): Promise<Step[]> {
+  async #planPut({ name, settings: wanted, describe }: WantedQueue, check: ApplyCheck): Promise<Step[]> {
     const { queues } = this.context.client;
     const present = this.#present.get(name);
-    const wanted = withoutKeptSecret(given, present);
     const kept = keptHeadersOf(wanted, present);
     if (kept.length > 0)
       check.warn(
@@ -177,7 +149,7 @@ export class QueueApply {
       chainOf(name, this.result).filter((target) => this.result.has(target)),
     );
     const { warnings, unchangedSecrets } = await check.ask(describe, () =>
-      queues.check(name, { configuration: requestOf(wanted), assumedQueues }),
+      queues.check(name, { configuration: withShortRetention(wanted), assumedQueues }),
     );
     for (const warning of warnings) check.warn(describe([], warning));
     const settings =
@@ -186,11 +158,8 @@ export class QueueApply {
     // The queue is as the difference showed it, or the call is refused.
     const condition =
       present === undefined ? { onlyCreate: true as const } : { onlyVersion: present.version };
-    const patch = present === undefined ? null : patchOfNewer(present, wanted, describe, check);
-    const run = () =>
-      present === undefined || patch === null
-        ? queues.put(name, requestOf(wanted), { condition })
-        : queues.patch(name, patch, onlyVersion(present.version));
+    if (present !== undefined) check.issues.push(...issuesOfUnknown(unknownOfQueue(present), describe));
+    const run = () => queues.put(name, withShortRetention(wanted), { condition });
     return [{ kind: 'queue', name, change: present === undefined ? 'create' : 'replace', settings, run }];
   }
 

@@ -1,5 +1,5 @@
-import { SpoolProblem } from '@spool/client';
 import {
+  counted,
   type KeyOverride,
   limits as apiLimits,
   type Queue,
@@ -9,7 +9,7 @@ import {
   type UnhandledType,
 } from '@spool/contracts';
 import type { CommandContext } from '../../context.js';
-import { formatCounted, formatDuration, formatTime, type Column, type Detail } from '../../terminal.js';
+import { formatDuration, formatTime, type Column, type Detail } from '../../terminal.js';
 import { formatGroupCause } from '../tasks/error-names.js';
 import { describeAfterwards, describeLimit, describeOverride } from './limit-texts.js';
 import { pushDetails } from './push.js';
@@ -22,7 +22,7 @@ const describePauses = ({ name, paused, pauseReason }: Queue, pausedKeys: readon
   const keys = pausedKeys.filter(({ queue }) => queue === name).map(({ limitKey }) => `key ${limitKey}`);
   return [
     ...(paused ? [pauseReason ?? 'yes'] : []),
-    ...(keys.length > 1 ? [formatCounted(keys.length, 'key')] : keys),
+    ...(keys.length > 1 ? [counted(keys.length, 'key')] : keys),
   ].join('; ');
 };
 
@@ -66,32 +66,18 @@ const describeRecentError = ({
   taskId,
   ...texts
 }: RecentError): string =>
-  `${formatGroupCause(rootCause, texts, count)} (${formatCounted(count, 'attempt')}, last of task ${taskId} at ${formatTime(lastAt)})`;
-
-/** An older service does not have every route. */
-const ifServed = async <Item>(
-  call: Promise<{ readonly items: readonly Item[] }>,
-): Promise<readonly Item[]> => {
-  try {
-    return (await call).items;
-  } catch (error) {
-    if (error instanceof SpoolProblem && error.status === 404) return [];
-    throw error;
-  }
-};
+  `${formatGroupCause(rootCause, texts, count)} (${counted(count, 'attempt')}, last of task ${taskId} at ${formatTime(lastAt)})`;
 
 /** The paused keys of one queue or of all. The JSON of a queue does not have them. */
 export const readPausedKeys = async (
   { client, output, signal }: CommandContext,
   queue?: string,
 ): Promise<readonly KeyOverride[]> => {
-  const read = async () => {
-    const items: KeyOverride[] = [];
-    for await (const override of client.overrides.list({ queue, limit: apiLimits.listItems }, { signal }))
-      if (override.pause !== null) items.push(override);
-    return { items };
-  };
-  return output.isJson ? [] : await ifServed(read());
+  if (output.isJson) return [];
+  const paused: KeyOverride[] = [];
+  for await (const override of client.overrides.list({ queue, limit: apiLimits.listItems }, { signal }))
+    if (override.pause !== null) paused.push(override);
+  return paused;
 };
 
 const dayMs = 86_400_000;
@@ -100,7 +86,7 @@ const shownOverrides = 5;
 /** What `queues show` prints beside the queue's own fields. */
 interface Activity {
   readonly errors?: readonly RecentError[];
-  /** How many tasks expired in the last 24 hours. An older service counts none. */
+  /** How many tasks expired in the last 24 hours. */
   readonly expired?: number;
   readonly overrides?: readonly KeyOverride[];
 }
@@ -109,10 +95,10 @@ export const readActivity = async (context: CommandContext, queue: string): Prom
   const { client, output } = context;
   if (output.isJson) return {};
   const from = new Date((await context.serverNowMs()) - dayMs).toISOString();
-  const [errors, { points }, overrides] = await Promise.all([
-    ifServed(client.problems.recentErrors({ queue })),
+  const [{ items: errors }, { points }, { items: overrides }] = await Promise.all([
+    client.problems.recentErrors({ queue }),
     client.statistics.get({ queue, from, step: '5m' }),
-    ifServed(client.overrides.list({ queue, limit: shownOverrides + 1 })),
+    client.overrides.list({ queue, limit: shownOverrides + 1 }),
   ]);
   return { errors, overrides, expired: points.reduce((sum, { expired = 0 }) => sum + expired, 0) };
 };
@@ -142,8 +128,7 @@ export const settingDetails = (queue: Queue): Detail[] => {
     ['keeps restarted', formatDuration(queue.retention.deadMs)],
     ['keeps cancelled', formatDuration(queue.retention.cancelledMs ?? queue.retention.deadMs)],
     ['dedup window', formatDuration(queue.dedupWindowMs)],
-    // An older service has neither setting.
-    ['time to live', typeof queue.ttlMs === 'number' ? formatDuration(queue.ttlMs) : 'none'],
+    ['time to live', queue.ttlMs === null ? 'none' : formatDuration(queue.ttlMs)],
     ['on expiry', queue.onExpiry],
     ['ordering', queue.ordering],
     ['retry order', queue.retryOrder],
@@ -198,10 +183,10 @@ export const showBacklog = async ({ client, output }: CommandContext, queue: str
   const about = backlog.estimated ? 'about ' : '';
   const keys = backlog.keys.map(({ limitKey, enqueued }): Detail => [
     'limit key',
-    `${limitKey} (${about}${formatCounted(enqueued, 'task')})`,
+    `${limitKey} (${about}${counted(enqueued, 'task')})`,
   ]);
   await output.details([
-    ['enqueued', `${about}${formatCounted(backlog.enqueued, 'task')}`],
+    ['enqueued', `${about}${counted(backlog.enqueued, 'task')}`],
     ...(keys.length === 0 ? [['limit key', 'none found'] as const] : keys),
   ]);
 };

@@ -1,8 +1,8 @@
-import type { QueueConfiguration, QueuePatch } from '@spool/contracts';
+import { counted, type QueueConfiguration, type QueuePatch } from '@spool/contracts';
 import type { Command } from 'commander';
 import { listCommand, printList, subcommand, type PagingOptions } from '../../arguments.js';
 import { withContext } from '../../context.js';
-import { type ConfirmOptions, formatCounted } from '../../terminal.js';
+import { type ConfirmOptions } from '../../terminal.js';
 import { addPurge } from '../operations/bulk.js';
 import { ifReadable } from '../operations/side-effects.js';
 import { addPush } from './push.js';
@@ -88,7 +88,7 @@ const addControlCommands = (queues: Command): void => {
       const keys = (await ifReadable(readPausedKeys(context, name))) ?? [];
       if (keys.length > 0)
         output.note(
-          `It still has ${formatCounted(keys.length, 'paused key')}: spool queues overrides list --queue ${name}`,
+          `It still has ${counted(keys.length, 'paused key')}: spool queues overrides list --queue ${name}`,
         );
     }),
   );

@@ -7,14 +7,8 @@ import {
 import type { CommandContext } from '../../context.js';
 import type { ApplyCheck } from '../apply/apply-check.js';
 import type { Step } from '../apply/changes.js';
-import { describeUnknown, onlyVersion, schedulePatchOf, unknownOfSchedule } from '../apply/later-settings.js';
-import {
-  changesBetween,
-  hasRedactedValue,
-  isNoteIgnored,
-  settingsOf,
-  type WantedSchedule,
-} from './schedules-file.js';
+import { issuesOfUnknown, unknownOfSchedule } from '../apply/later-settings.js';
+import { changesBetween, hasRedactedValue, isNoteIgnored, type WantedSchedule } from './schedules-file.js';
 
 /** The schedules of a file beside those of Spool. */
 export class ScheduleApply {
@@ -40,7 +34,13 @@ export class ScheduleApply {
         this.check.issues.push(
           `--prune cannot delete queue ${queue}, which has the schedule ${name}: add it to the file.`,
         );
-    return changesBetween(compared, this.current, { prune }).map((change) => ({
+    const changes = changesBetween(compared, this.current, { prune });
+    for (const { name } of changes) {
+      const [present, schedule] = [this.#present.get(name), byName.get(name)];
+      if (present !== undefined && schedule !== undefined)
+        this.check.issues.push(...issuesOfUnknown(unknownOfSchedule(present), schedule.describe));
+    }
+    return changes.map((change) => ({
       ...change,
       kind: 'schedule',
       run: () => this.#applyOne(change.name, byName.get(change.name)),
@@ -75,14 +75,6 @@ export class ScheduleApply {
       return schedule;
     }
     if (queue === undefined) return schedule;
-    const unknown = present === undefined ? [] : unknownOfSchedule(present);
-    if (unknown.length > 0)
-      this.check.warn(
-        describe(
-          [],
-          `${describeUnknown(unknown)} The file resets them only inside "specs" or "task.backoff", if it changes that setting.`,
-        ),
-      );
     const { warnings, unchangedSecrets } = await this.check.ask(describe, () =>
       this.context.client.schedules.check(name, {
         configuration: withShortCatchUp(settings),
@@ -105,14 +97,7 @@ export class ScheduleApply {
     // The schedule is as the difference showed it, or the call is refused.
     const condition =
       present === undefined ? { onlyCreate: true as const } : { onlyVersion: present.version };
-    const { warnings } =
-      present === undefined || unknownOfSchedule(present).length === 0
-        ? await schedules.put(name, withShortCatchUp(schedule.settings), { condition })
-        : await schedules.patch(
-            name,
-            schedulePatchOf(settingsOf(present), schedule.settings),
-            onlyVersion(present.version),
-          );
+    const { warnings } = await schedules.put(name, withShortCatchUp(schedule.settings), { condition });
     this.#warn(schedule, 'specs', warnings);
   }
 

@@ -1,16 +1,16 @@
-import type { BackfillRequest, CronSpec, Schedule, ScheduleRun } from '@spool/contracts';
+import {
+  counted,
+  type BackfillRequest,
+  type CronSpec,
+  type Schedule,
+  type ScheduleRun,
+} from '@spool/contracts';
 import type { Command } from 'commander';
 import { listCommand, printList, subcommand, timeArgument, type PagingOptions } from '../../arguments.js';
 import { withContext, type CommandContext } from '../../context.js';
 import { usageError } from '../../errors.js';
 import { jsonOf } from '../../exact-numbers.js';
-import {
-  formatCounted,
-  formatDuration,
-  formatTime,
-  type Column,
-  type ConfirmOptions,
-} from '../../terminal.js';
+import { formatDuration, formatTime, type Column, type ConfirmOptions } from '../../terminal.js';
 import { addScheduleApply } from '../apply/apply.js';
 import { ifReadable } from '../operations/side-effects.js';
 
@@ -131,7 +131,7 @@ const backfill = async (context: CommandContext, name: string, options: Backfill
   const range = rangeOf(options);
   const call = (dryRun: BackfillRequest['dryRun']) => client.schedules.backfill(name, { ...range, dryRun });
   const planned = await call(true);
-  const count = formatCounted(fresh(planned.runs).length, 'task');
+  const count = counted(fresh(planned.runs).length, 'task');
   if (options.dryRun === true) {
     if (output.isJson) return await output.document(planned);
     if (planned.runs.length > 0) await output.table(runColumns, planned.runs);

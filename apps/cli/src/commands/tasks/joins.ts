@@ -1,8 +1,8 @@
-import type { Join, JoinCause } from '@spool/contracts';
+import { counted, type Join, type JoinCause } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import { listCommand, printList, subcommand, type PagingOptions } from '../../arguments.js';
 import { withContext, type CommandContext } from '../../context.js';
-import { formatCounted, formatTime, type Column, type ConfirmOptions } from '../../terminal.js';
+import { formatTime, type Column, type ConfirmOptions } from '../../terminal.js';
 
 const countNames = ['live', 'completed', 'dead', 'removed'] as const;
 
@@ -54,7 +54,7 @@ const explainJoin = async ({ client, output }: CommandContext, id: string): Prom
   else if (others === 0) await output.line(`Join ${id} waits for no task.`);
   if (others > 0)
     output.note(
-      `Not listed: ${formatCounted(others, 'task')}, in queues that you may not read or beyond what one call counts.`,
+      `Not listed: ${counted(others, 'task')}, in queues that you may not read or beyond what one call counts.`,
     );
 };
 

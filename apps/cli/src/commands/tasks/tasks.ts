@@ -1,5 +1,6 @@
 import { SpoolProblem } from '@spool/client';
 import {
+  counted,
   errorSummary,
   limits,
   taskPhase,
@@ -27,14 +28,7 @@ import {
 } from '../../arguments.js';
 import { withContext, type CommandContext } from '../../context.js';
 import { CommandError, exitCodes } from '../../errors.js';
-import {
-  escapedJson,
-  escapeText,
-  formatCounted,
-  formatTime,
-  type Column,
-  type ConfirmOptions,
-} from '../../terminal.js';
+import { escapedJson, escapeText, formatTime, type Column, type ConfirmOptions } from '../../terminal.js';
 import { describeTerms } from '../queues/limit-texts.js';
 import { warnOfSideEffects } from '../operations/side-effects.js';
 import { causeOfTask, describeHold, formatAttemptError } from './error-names.js';
@@ -248,7 +242,7 @@ export const printResults = async (
   else for (const result of results) await output.line(describeResult(result, verb));
   const refused = results.filter(({ status }) => status === 'error').length;
   if (refused === 0) return;
-  const message = `${refused} of ${formatCounted(results.length, 'task')} refused.`;
+  const message = `${refused} of ${counted(results.length, 'task')} refused.`;
   throw new CommandError(message, exitCodes.refused);
 };
 
@@ -328,7 +322,7 @@ const printLog = async ({ client, output }: CommandContext, id: string): Promise
   const log = await client.tasks.logs(id);
   if (output.isJson) return await output.document(log);
   if (log.lines.length === 0) output.note('The log is empty.');
-  if (log.dropped > 0) output.note(`No longer kept: ${formatCounted(log.dropped, 'earlier line')}.`);
+  if (log.dropped > 0) output.note(`No longer kept: ${counted(log.dropped, 'earlier line')}.`);
   for (const { at, attempt, level, message } of log.lines)
     await output.line(`${formatTime(at)}  attempt ${attempt}  ${level.padEnd(5)}  ${escapeText(message)}`);
 };
@@ -456,7 +450,7 @@ const addRemovalCommands = (tasks: Command): void => {
     .action(
       withContext(async (context, ids: readonly string[], options: TakeBackOptions) => {
         const { keepAttempt = false, dryRun = false, reason } = options;
-        if (!dryRun) await context.output.confirm(`Take ${formatCounted(ids.length, 'task')} back?`, options);
+        if (!dryRun) await context.output.confirm(`Take ${counted(ids.length, 'task')} back?`, options);
         const { results } = await context.client.tasks.takeBackBatch({
           items: ids.map((id) => ({ id })),
           countsAttempt: !keepAttempt,
@@ -475,7 +469,7 @@ const addRemovalCommands = (tasks: Command): void => {
     .action(
       withContext(async (context, ids: readonly string[], options: ConfirmOptions) => {
         const typed = ids.length > limits.untypedCount ? ids.length : undefined;
-        await context.output.confirm(`Delete ${formatCounted(ids.length, 'task')} for good?`, options, typed);
+        await context.output.confirm(`Delete ${counted(ids.length, 'task')} for good?`, options, typed);
         const { results } = await context.client.tasks.deleteBatch(ids);
         await printResults(context, results, 'deleted');
       }),
