@@ -116,7 +116,7 @@ describe('The command line: the DLQ and operations', () => {
     await cli.json('dead', 'delete', second, '--yes', '--reason', 'A duplicate');
     await cli.json('dead', 'delete', third, '--yes', '--reason', '');
     const long = await cli.run(['dead', 'delete', fourth, '--yes', '--reason', 'x'.repeat(501)]);
-    expect(long).toMatchObject({ code: 2, stderr: expect.stringContaining('500') });
+    expect(long).toMatchObject({ code: 1, stderr: expect.stringContaining('500') });
     const { items } = await tasks.read(pageOf(auditEntry), '/v1/activity?queue=reasons&limit=3');
     expect(items.map(({ reason }) => reason)).toEqual([null, 'A duplicate', 'Wrong\nIBAN']);
   });
