@@ -2,13 +2,16 @@
  * Builds a package that applications install: `node ../../tools/build/build-package.mjs`, in its folder.
  *
  * Each entry of `exports` becomes an ES module in `dist/` and a CommonJS module in `dist/cjs/`, with declarations and
- * source maps. The workspaces among its `devDependencies` are in no registry, so their code and types are included.
+ * source maps. The code of its `devDependencies` is included. The workspaces among them bring their types, and the other
+ * packages their licence notices.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
+import { recordPackages } from '../package/bundled-packages.mjs';
+import { licenceNotices } from '../package/licence-notices.mjs';
 
 /** @typedef {{ exports: Record<string, { '@spool/source'?: string }>, devDependencies?: Record<string, string> }} Manifest */
 
@@ -19,7 +22,8 @@ const folders = { esm: 'dist', cjs: 'dist/cjs' };
 const readManifest = () => /** @type {Manifest} */ (JSON.parse(readFileSync('package.json', 'utf8')));
 
 const manifest = readManifest();
-const included = Object.keys(manifest.devDependencies ?? {}).filter((name) => name.startsWith('@spool/'));
+const bundled = Object.keys(manifest.devDependencies ?? {});
+const included = bundled.filter((name) => name.startsWith('@spool/'));
 
 /**
  * The declarations below a folder. Their imports of included workspaces become relative.
@@ -67,7 +71,8 @@ async function writeModules() {
     external: (name) =>
       /^[@a-z]/.test(name) &&
       !name.startsWith('@oxc-project/') &&
-      !included.includes(name.split('/', 2).join('/')),
+      !bundled.some((one) => name === one || name.startsWith(`${one}/`)),
+    plugins: bundled.length > included.length ? [licenceNotices, recordPackages] : [],
     platform: 'neutral',
     resolve: { conditionNames: ['@spool/source', 'import'] },
   });

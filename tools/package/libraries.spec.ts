@@ -104,6 +104,8 @@ describe('From its tarball alone', () => {
       new MemorySpool().client.queues.put('orders').then(({ name }) => console.log(name));`;
     expect(await outputsOf(folder, program)).toEqual(['orders\n', 'orders\n']);
     expectLicenceAndLinks(folder, '@spool/client');
+    const notices = path.join(folder, 'node_modules/@spool/client/dist/third-party-licences.txt');
+    expect(readFileSync(notices, 'utf8')).toMatch(/^eventsource-parser .*Copyright/s);
   });
 
   it('@spool/client has the compiler refuse what JSON loses, and wrong jobs', async () => {

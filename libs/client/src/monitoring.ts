@@ -1,35 +1,9 @@
 import { changeEvent, endEvent, routes, type ChangeEvent, type ChangeKind } from '@spool/contracts';
+import { createParser, type EventSourceMessage } from 'eventsource-parser';
 import { z } from 'zod';
 import { isUnexpectedAnswer, SpoolConnectionError } from './errors.js';
 import { isOutage, isTransient, jitteredDelayMs, wait } from './retry.js';
 import type { BodyOf, CallOptions, QueryOf, Transport } from './transport.js';
-
-/** One event of a stream of server-sent events. */
-export interface StreamedEvent {
-  readonly name: string;
-  /** The position from which a later stream resumes; null if the event has none. */
-  readonly id: string | null;
-  readonly data: string;
-}
-
-const fieldOf = (lines: readonly string[], name: string): string | null =>
-  lines.find((line) => line.startsWith(`${name}: `))?.slice(name.length + 2) ?? null;
-
-/** Parses the events of a stream that arrives in chunks. */
-export class EventParser {
-  #incomplete = '';
-
-  /** Parses the next chunk and returns the events that it completes. */
-  parse(chunk: string): StreamedEvent[] {
-    const blocks = `${this.#incomplete}${chunk}`.split('\n\n');
-    this.#incomplete = blocks.pop() ?? '';
-    return blocks.flatMap((block) => {
-      const lines = block.split('\n');
-      const name = fieldOf(lines, 'event');
-      return name === null ? [] : [{ name, id: fieldOf(lines, 'id'), data: fieldOf(lines, 'data') ?? '' }];
-    });
-  }
-}
 
 /** An event of the service: a `change`, `reset` (read everything again), or a heartbeat (`alive`). */
 export type SpoolEvent =
@@ -46,7 +20,7 @@ const changeOfAnyKind = changeEvent.shape.changes.element.extend({
 const changesOfAnyKind = changeEvent.extend({ changes: z.array(changeOfAnyKind) });
 const endOfAnyReason = endEvent.extend({ reason: z.string() });
 
-const eventOf = ({ name, data }: StreamedEvent): SpoolEvent | null => {
+const eventOf = ({ event: name, data }: EventSourceMessage): SpoolEvent | null => {
   switch (name) {
     case 'change':
       return { kind: 'change', changes: changesOfAnyKind.parse(JSON.parse(data)).changes };
@@ -101,12 +75,14 @@ export class Events {
     { signal }: Pick<CallOptions, 'signal'>,
   ): AsyncGenerator<SpoolEvent, void, undefined> {
     const headers = position.lastId === null ? {} : { 'last-event-id': position.lastId };
-    const parser = new EventParser();
+    const parsed: EventSourceMessage[] = [];
+    const parser = createParser({ onEvent: (streamed) => parsed.push(streamed) });
     const call = { headers, ...(signal === undefined ? {} : { signal }) };
     for await (const chunk of this.transport.stream(routes.streamEvents, call)) {
-      for (const streamed of parser.parse(chunk)) {
+      parser.feed(chunk);
+      for (const streamed of parsed.splice(0)) {
         position.lastId = streamed.id ?? position.lastId;
-        if (streamed.name === 'end') {
+        if (streamed.event === 'end') {
           const { reason } = endOfAnyReason.parse(JSON.parse(streamed.data));
           throw new SpoolConnectionError(`Spool ended the stream of events: ${reason}.`);
         }

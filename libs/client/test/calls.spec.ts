@@ -2,7 +2,6 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/glo
 import { routes, type Route } from '@spool/contracts';
 import { z } from 'zod';
 import { NotSerializableError, SpoolClient, withDates, type CallMiddleware } from '../src/index.js';
-import { EventParser } from '../src/monitoring.js';
 import { accept, json, startRecordingServer, type RecordingServer } from './recording-server.js';
 
 let server: RecordingServer;
@@ -323,21 +322,6 @@ describe('Headers', () => {
     await client.queues.put('orders', {}, { condition });
 
     expect(server.lastRequest().headers[header]).toBe(value);
-  });
-});
-
-describe('The parser of events', () => {
-  it('finds the same events wherever the stream is split', () => {
-    const stream =
-      'retry: 2000\n\nevent: ready\nid: a-1\ndata: {}\n\n: alive\nevent: alive\ndata: {}\n\nevent: ch';
-    const events = [
-      { name: 'ready', id: 'a-1', data: '{}' },
-      { name: 'alive', id: null, data: '{}' },
-    ];
-    for (let split = 0; split <= stream.length; split += 1) {
-      const parser = new EventParser();
-      expect([...parser.parse(stream.slice(0, split)), ...parser.parse(stream.slice(split))]).toEqual(events);
-    }
   });
 });
 
