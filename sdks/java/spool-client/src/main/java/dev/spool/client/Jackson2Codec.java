@@ -52,12 +52,12 @@ public final class Jackson2Codec extends JacksonCodec implements Codec {
     try {
       return reader.forType(mapper.constructType(type)).readValue(json);
     } catch (JsonProcessingException e) {
-      throw failureOf(type, e, Jackson2Mistakes.explain(mapper, e));
+      throw failureOf(type, e, new Jackson2Mistakes(mapper).explain(e));
     }
   }
 
   @Override
   List<String> mistakesIn(Type type) {
-    return Jackson2Mistakes.in(mapper, type);
+    return new Jackson2Mistakes(mapper).in(type);
   }
 }

@@ -48,12 +48,12 @@ public final class Jackson3Codec extends JacksonCodec implements Codec {
     try {
       return reader.forType(mapper.constructType(type)).readValue(json);
     } catch (JacksonException e) {
-      throw failureOf(type, e, Jackson3Mistakes.explain(mapper, e));
+      throw failureOf(type, e, new Jackson3Mistakes(mapper).explain(e));
     }
   }
 
   @Override
   List<String> mistakesIn(Type type) {
-    return Jackson3Mistakes.in(mapper, type);
+    return new Jackson3Mistakes(mapper).in(type);
   }
 }
