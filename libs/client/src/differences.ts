@@ -1,6 +1,6 @@
 /** Compares declared settings with those of a stored queue or schedule. */
-import { scheduleSpecs } from '@spool/contracts';
-import { isRecord, sendableBody } from './json.js';
+import { isObject, scheduleSpecs } from '@spool/contracts';
+import { sendableBody } from './json.js';
 import { parseKeepingPayloads, serialize } from './json-text.js';
 
 /**
@@ -35,7 +35,7 @@ const withImplied = (wanted: Record<string, unknown>): Record<string, unknown> =
 });
 
 const differencesAt = (pointer: string, wanted: unknown, stored: unknown): string[] => {
-  if (pointer === '/task/payload' || Array.isArray(wanted) || !isRecord(wanted) || !isRecord(stored))
+  if (pointer === '/task/payload' || !isObject(wanted) || !isObject(stored))
     return textOf(pointer, wanted) === textOf(pointer, stored) ? [] : [pointer];
   return Object.entries(withImplied(wanted)).flatMap(([name, member]) =>
     differencesAt(`${pointer}/${name}`, member, stored[name]),

@@ -26,7 +26,7 @@ export type Serializable<Value> = unknown extends Value
         ? readonly Serializable<Item>[]
         : { readonly [Name in keyof Value]: Serializable<Value[Name]> | Extract<Value[Name], undefined> };
 
-/** Whether a value is an object or an array. */
+/** Whether a value can have members. Unlike `isObject` of the contracts, it accepts an array. */
 export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
 

@@ -107,7 +107,7 @@ export const hasDedupKey = (task: unknown): boolean =>
   task['dedupWindowMs'] !== 0;
 
 const enqueuedTasks = (body: unknown): unknown[] =>
-  typeof body === 'object' && body !== null && 'tasks' in body && Array.isArray(body.tasks) ? body.tasks : [];
+  isRecord(body) && Array.isArray(body['tasks']) ? body['tasks'] : [];
 
 /** Whether the request is an enqueue in which every task has a dedup key that makes a retry safe. */
 export const hasDedupKeys = (route: Route, body: unknown): boolean => {

@@ -1,8 +1,8 @@
 /** Validates and interprets a row of the outbox. The relays of all languages follow docs/reference/outbox-table.md. */
-import { limits, queueName, threadId } from '@spool/contracts';
+import { isObject, limits, queueName, threadId } from '@spool/contracts';
 import { parseKeepingPayloads, parseWithoutRounding } from '../json-text.js';
 import { replaceData } from '../json-tokens.js';
-import { assertSerializable, isRecord } from '../json.js';
+import { assertSerializable } from '../json.js';
 import type { NewTask } from '../tasks.js';
 import { bytesOfHex, hexOf, strictTextOf, textOf } from './bytes.js';
 import { generatedKeyPrefix } from './generated-key.js';
@@ -21,7 +21,7 @@ type Members = Readonly<Record<string, unknown>>;
 const parseObject = (text: string, parse: (text: string) => unknown): Members | null => {
   try {
     const value = parse(text);
-    return isRecord(value) && !Array.isArray(value) ? value : null;
+    return isObject(value) ? value : null;
   } catch {
     return null;
   }

@@ -1,8 +1,7 @@
-import { replaceNumbers, withComparableNumbers } from '@spool/contracts';
-import { isRecord } from '../json.js';
+import { isObject, replaceNumbers, withComparableNumbers } from '@spool/contracts';
 
 const withSortedKeys = (_name: string, value: unknown): unknown =>
-  isRecord(value) && !Array.isArray(value)
+  isObject(value)
     ? Object.fromEntries(Object.entries(value).sort(([left], [right]) => (left < right ? -1 : 1)))
     : value;
 

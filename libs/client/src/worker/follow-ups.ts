@@ -1,4 +1,4 @@
-import { followUp, issueMessage, limits, utf8Bytes } from '@spool/contracts';
+import { isObject, followUp, issueMessage, limits, utf8Bytes } from '@spool/contracts';
 import { z } from 'zod';
 import { isRecord, sendableBody } from '../json.js';
 import { JsonText, serialize, standInOf } from '../json-text.js';
@@ -12,9 +12,7 @@ const maxBytes = limits.itemBodyBytes - 2 * limits.resultBytes;
 const maxValues = Math.floor((limits.payloadBytes - limits.resultBytes) / 2);
 
 const countValues = (value: unknown): number =>
-  typeof value === 'object' && value !== null
-    ? Object.values(value).reduce<number>((sum, one) => sum + countValues(one), 1)
-    : 1;
+  isRecord(value) ? Object.values(value).reduce<number>((sum, one) => sum + countValues(one), 1) : 1;
 
 /** A follow-up as it is sent. */
 export interface StoredFollowUp {
@@ -28,7 +26,7 @@ export interface StoredFollowUp {
  * request that other tasks share.
  */
 const storedFollowUpOf = (given: unknown): StoredFollowUp => {
-  if (!isRecord(given) || Array.isArray(given) || given instanceof Promise)
+  if (!isObject(given) || given instanceof Promise)
     throw new TypeError('A follow-up is one task, such as { type, payload }.');
   const members = { ...given, payload: given['payload'] };
   const sendable = sendableBody(members, true);
