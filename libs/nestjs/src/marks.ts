@@ -44,8 +44,6 @@ export const marksOf = <Key extends keyof Metadata>(key: Key, target: unknown) =
 export interface MarkedMethod<Value> {
   readonly method: string;
   readonly metadata: Value;
-  /** Whether another decorator has replaced the marked function. */
-  readonly isReplaced: boolean;
 }
 
 /** The prototype that defines each member. An override hides the member of its base class, with its decorators. */
@@ -74,6 +72,5 @@ export const markedMethodsOf = <Key extends keyof Metadata>(
     return [...kept, ...named.filter((metadata) => !kept.includes(metadata))].map((metadata) => ({
       method,
       metadata,
-      isReplaced: !kept.includes(metadata),
     }));
   });

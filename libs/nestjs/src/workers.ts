@@ -37,21 +37,10 @@ const singleInstanceOf = (provider: Discovered): ProviderClass['prototype'] | un
 const methodsWith = <Key extends keyof Metadata>(key: Key, { prototype }: ProviderClass) =>
   markedMethodsOf(key, prototype);
 
-const handlersOf = (
-  { type: processor, options, bind }: FoundProcessor,
-  warn: (message: string) => void,
-): HandlersByType => {
+const handlersOf = ({ type: processor, options, bind }: FoundProcessor): HandlersByType => {
   const handlers = new Map<string, TimedHandler>();
-  const marked = methodsWith('spool:task', processor);
-  for (const { method, metadata, isReplaced } of marked) {
+  for (const { method, metadata } of methodsWith('spool:task', processor)) {
     const { type, ...limits } = metadata;
-    // A processor of 0.6.0 may have got a second handler because the module did not see the first.
-    const preferred = marked.find((other) => !other.isReplaced && other.metadata.type === type);
-    if (isReplaced && preferred !== undefined) {
-      if (preferred.method !== method)
-        warn(`${processor.name} has two handlers of "${type}", and uses ${preferred.method}: remove one.`);
-      continue;
-    }
     if (handlers.has(type)) throw new Error(`${processor.name} has two handlers of "${type}": remove one.`);
     handlers.set(type, { ...limits, handle: bind(method) });
   }
@@ -148,7 +137,7 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
       ...options,
       ...waiting,
       client: this.client,
-      handlers: handlersOf(processor, warn),
+      handlers: handlersOf(processor),
     });
     for (const { method, metadata } of methodsWith('spool:event', type)) worker.on(metadata, bind(method));
     const methods = [...methodsWith('spool:task', type), ...methodsWith('spool:event', type)];

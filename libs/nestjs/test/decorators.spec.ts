@@ -64,15 +64,12 @@ describe('A decorator of a method', () => {
       @Wrapped({ copiesMetadata: true }) @OnTask('copied') copied() {
         return 'd';
       }
-      @OnTask('twice') @Wrapped() @OnTask('twice') twice() {
-        return 'e';
-      }
       @Bound @OnTask('getter') getter() {
         return this.above();
       }
     }
-    expect(await run(Mailer, 'above', 'below', 'outer', 'inner', 'copied', 'twice', 'getter')).toEqual({
-      results: 'abccdea'.split('').map((letter) => `wrapped ${letter}`),
+    expect(await run(Mailer, 'above', 'below', 'outer', 'inner', 'copied', 'getter')).toEqual({
+      results: 'abccda'.split('').map((letter) => `wrapped ${letter}`),
       warnings: [],
     });
   });
@@ -93,7 +90,7 @@ describe('A decorator of a method', () => {
     expect(calls).toEqual(['above', 'copied']);
   });
 
-  it('leaves a type to the handler that is not replaced, with a warning', async () => {
+  it('refuses a second handler of its type', async () => {
     @Processor('mails')
     class Mailer {
       @Wrapped() @OnTask('mail') first() {
@@ -103,10 +100,7 @@ describe('A decorator of a method', () => {
         return 'second';
       }
     }
-    expect(await run(Mailer, 'mail')).toEqual({
-      results: ['second'],
-      warnings: ['Mailer has two handlers of "mail", and uses second: remove one.'],
-    });
+    await expect(run(Mailer, 'mail')).rejects.toThrow('Mailer has two handlers of "mail": remove one.');
   });
 });
 
