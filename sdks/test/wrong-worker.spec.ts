@@ -33,7 +33,6 @@ const findings = {
   'long-handler': notKeptAlive,
   'blocked-handler': notKeptAlive,
   'late-dequeue': /started under a lease that had ended/,
-  'older-replica': notKeptAlive,
   'sigterm-with-time': notKeptAlive,
   'sigterm-without-time': notReleased,
   'sigterm-early-return': /should be back in the queue with all its attempts, but is COMPLETED/,

@@ -315,8 +315,7 @@ type Task struct {
 	Attempt, MaxAttempts                int
 	Tags                                []string
 	// IdempotencyKey stays the same through retries and restarts. A task can
-	// run twice, so send this key to other systems. Spool 0.6.0 and earlier
-	// leave it empty.
+	// run twice, so send this key to other systems.
 	IdempotencyKey string
 	// LeaseToken differs for each attempt, and serves for fencing.
 	LeaseToken  string
@@ -711,8 +710,10 @@ func (w *Worker) poll(ctx context.Context, process func(*lease)) error {
 func (w *Worker) dequeue(ctx context.Context, id string, most int, wait time.Duration) ([]*lease, error) {
 	ctx, cancel := context.WithTimeout(ctx, wait+callTimeout)
 	defer cancel()
-	timeoutMs := cmp.Or(w.config.KeepaliveTimeout.Milliseconds(), 30_000)
-	body := object{"workerId": w.id, "max": most, "waitMs": wait.Milliseconds(), "keepaliveTimeoutMs": timeoutMs}
+	body := object{"workerId": w.id, "max": most, "waitMs": wait.Milliseconds()}
+	if w.config.KeepaliveTimeout != 0 {
+		body["keepaliveTimeoutMs"] = w.config.KeepaliveTimeout.Milliseconds()
+	}
 	if w.config.Fallback == nil {
 		var types []any
 		for name := range w.config.Handlers {
@@ -725,15 +726,9 @@ func (w *Worker) dequeue(ctx context.Context, id string, most int, wait time.Dur
 		body["types"] = types
 	}
 	header := http.Header{"Spool-Dequeue-Id": {id}}
-	if w.config.KeepaliveTimeout == 0 {
-		header.Set("Spool-Keepalive-Timeout", "queue")
-	}
 	var response struct {
 		LeaseMs, MaxLeaseMs, KeepaliveTimeoutMs int64
-		Tasks                                   []*struct {
-			Task
-			KeepaliveTimeoutMs int64
-		}
+		Tasks                                   []*Task
 	}
 	sentAt := time.Now()
 	if err := w.client.call(ctx, queuePath(w.config.Queue, "dequeue"), header, body, &response); err != nil {
@@ -744,14 +739,14 @@ func (w *Worker) dequeue(ctx context.Context, id string, most int, wait time.Dur
 	}
 	var leases []*lease
 	for _, t := range response.Tasks {
-		if t == nil || t.LeaseToken == "" {
+		if t == nil || t.LeaseToken == "" || response.KeepaliveTimeoutMs == 0 {
 			return nil, errForeignResponse
 		}
 		l := &lease{
-			worker: w, task: &t.Task, id: t.ID, token: t.LeaseToken, limitKey: t.LimitKey, sentAt: sentAt,
+			worker: w, task: t, id: t.ID, token: t.LeaseToken, limitKey: t.LimitKey, sentAt: sentAt,
 			key:     "thread " + t.ThreadID,
 			log:     w.log.With("task", t.ID, "type", t.Type, "attempt", t.Attempt),
-			timeout: millis(cmp.Or(response.KeepaliveTimeoutMs, t.KeepaliveTimeoutMs, timeoutMs)),
+			timeout: millis(response.KeepaliveTimeoutMs),
 			end:     sentAt.Add(millis(response.LeaseMs)),
 			maxEnd:  sentAt.Add(cmp.Or(millis(response.MaxLeaseMs), 1<<62)),
 			nudge:   make(chan struct{}, 1),
@@ -1046,17 +1041,15 @@ func (l *lease) renew(ctx context.Context, progress json.RawMessage) error {
 		item["progress"] = progress
 	}
 	result, err := l.send(ctx, "keepalive", item)
-	if err == nil && result.LeaseMs != nil {
-		l.end = sentAt.Add(millis(*result.LeaseMs))
-	} else if err == nil { // An older server does not say how long the lease lasts.
-		l.end = sentAt.Add(min(l.timeout, l.maxEnd.Sub(sentAt)))
+	if err == nil {
+		l.end = sentAt.Add(millis(result.LeaseMs))
 	}
 	return err
 }
 
 type itemResult struct {
 	Status, Code, Detail, Outcome string
-	LeaseMs                       *int64
+	LeaseMs                       int64
 }
 
 // send makes one try to keep alive, release, complete or fail the task. If Spool

@@ -5,7 +5,7 @@ import { isRecord } from './json.js';
 
 /**
  * The fields that are checked to confirm that a response comes from Spool. If a route's schema requires one of them,
- * every release of Spool sends it. Other fields are not checked, so that responses of older and newer releases are
+ * Spool always sends it. Other fields are not checked, so that the responses of a newer release are
  * accepted, and payloads are not traversed.
  */
 const identifyingNames: ReadonlySet<string> = new Set(

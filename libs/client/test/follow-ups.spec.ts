@@ -222,14 +222,14 @@ describe('A worker with follow-ups', () => {
     expect(mails()).toEqual(numbers(20));
   });
 
-  const oldService =
+  const refusingService =
     (namesPaths: boolean): Gateway =>
     async (complete, send) => {
       const errors = complete.flatMap(({ followUps }, index) =>
-        followUps ? { path: `/complete/${index}/followUps`, message: 'There is no "followUps" here.' } : [],
+        followUps ? { path: `/complete/${index}/followUps`, message: 'Invalid.' } : [],
       );
       if (errors.length === 0) return send();
-      const problem = { type: 'about:blank', title: 'Invalid', status: 400, requestId: 'old', detail: 'No.' };
+      const problem = { type: 'about:blank', title: 'Invalid', status: 400, requestId: 'r', detail: 'No.' };
       const body = { ...problem, code: 'validation_failed', errors: namesPaths ? errors : [] };
       return Response.json(body, { status: 400 });
     };
@@ -243,8 +243,8 @@ describe('A worker with follow-ups', () => {
       next: { queue: 'mail', dedupKey: 'a' },
       isQuiet: true,
     },
-    { cause: 'an old service', code: 'validation_failed', gateway: oldService(true), isQuiet: true },
-    { cause: 'a 400 without paths', code: 'validation_failed', gateway: oldService(false) },
+    { cause: 'a 400 with paths', code: 'validation_failed', gateway: refusingService(true), isQuiet: true },
+    { cause: 'a 400 without paths', code: 'validation_failed', gateway: refusingService(false) },
     { cause: 'a gateway', code: 'unexpected_answer', gateway: smallGateway },
   ];
 

@@ -236,28 +236,6 @@ describe('A worker on a queue with lookahead', () => {
     await until(() => memory.tasks()[4]?.state === 'IN_PROGRESS' && worker.counts.waiting === 1);
     expect(ran).toEqual([-1, 0, 1, 2]);
   });
-
-  it('asks a service that refuses the field again only after a minute, and reports nothing', async () => {
-    await enqueue(6);
-    const detail = 'Unknown member "lookahead".';
-    const problem = {
-      type: 'about:blank',
-      title: 'Invalid',
-      status: 400,
-      code: 'validation_failed',
-      detail,
-      requestId: 'r',
-    };
-    startWorker(recording(), {}, async (body, send) =>
-      asksForLookahead(body) ? Response.json(problem, { status: 400 }) : await send(),
-    );
-    await memory.drain();
-    expect([ran, bodies.filter(asksForLookahead).length]).toEqual([numbers(6), 1]);
-    nowMs += 60_000;
-    await enqueue(3);
-    await memory.drain();
-    expect([trouble, bodies.filter(asksForLookahead).length]).toEqual([[], 2]);
-  });
 });
 
 describe('A reservation of a Spool in memory', () => {

@@ -43,6 +43,9 @@ const leased = (id: string) => ({
   maxAttempts: 1,
 });
 
+const dequeued = (tasks: readonly object[], keepaliveTimeoutMs = 60_000) =>
+  json(200, { tasks, keepaliveTimeoutMs });
+
 const problem = (status: number, code: string) =>
   json(status, { type: 'about:blank', title: code, status, code, detail: code, requestId: 'r' });
 
@@ -61,7 +64,7 @@ const serve = (
     if (rest.length === 0) return undefined;
     const tasks = rest.map(leased);
     rest = [];
-    return json(200, { tasks })(response, request);
+    return dequeued(tasks)(response, request);
   });
 };
 
@@ -126,13 +129,13 @@ describe('A worker', () => {
     expect(errors).toMatchObject([{ during: 'settling' }]);
   });
 
-  it('asks for leases with the queue’s timeout', async () => {
+  it('leaves the timeout of leases to the queue', async () => {
     serve(['1'], ok);
     await untilEmitted(start(), 'settled', 1);
 
-    expect(server.requests.find(({ url }) => url.endsWith('/dequeue'))?.body).toMatchObject({
-      keepaliveTimeoutMs: 60_000,
-    });
+    expect(server.requests.find(({ url }) => url.endsWith('/dequeue'))?.body).not.toHaveProperty(
+      'keepaliveTimeoutMs',
+    );
   });
 
   it('asks for tasks of the types that it has handlers for, alone and with results', async () => {
@@ -160,13 +163,9 @@ describe('A worker', () => {
     expect(body).not.toHaveProperty('types');
   });
 
-  it('asks for leases of 30 s when its key may not read the queue', async () => {
+  it('works when its key may not read the queue', async () => {
     serve(['1'], ok, problem(403, 'forbidden'));
-    await untilEmitted(start(), 'settled', 1);
-
-    expect(server.requests.find(({ url }) => url.endsWith('/dequeue'))?.body).toMatchObject({
-      keepaliveTimeoutMs: 30_000,
-    });
+    expect(await untilEmitted(start(), 'settled', 1)).toMatchObject([{ task: { id: '1' } }]);
   });
 
   it('waits for a queue that does not exist, with waitForQueue', async () => {
@@ -315,7 +314,7 @@ describe('A handler that ignores its signal', () => {
       const { max } = body as { max: number };
       const tasks = left.slice(0, max).map(leased);
       left = left.slice(max);
-      return tasks.length === 0 ? undefined : json(200, { tasks })(response, request);
+      return tasks.length === 0 ? undefined : dequeued(tasks, 1_000)(response, request);
     });
     const running = startStubborn(2);
     const [overdue] = await Promise.all([
@@ -348,8 +347,8 @@ describe('A handler that ignores its signal', () => {
         answerPoll = () => undefined;
         return answer();
       }
-      if (started.length === 0) return json(200, { tasks: [ofThread('1')] })(response, request);
-      answerPoll = () => json(200, { tasks: next.splice(0) })(response, request);
+      if (started.length === 0) return dequeued([ofThread('1')], 1_000)(response, request);
+      answerPoll = () => dequeued(next.splice(0), 1_000)(response, request);
     });
     const running = startStubborn(3);
     const [completed] = await Promise.all([

@@ -72,10 +72,7 @@ export class Cancels {
     this.#sending = null;
   }
 
-  /**
-   * Sends a batch of cancels, and returns false if it must be sent again. A service that is too old for this call
-   * answers `not_found`, which is not retried.
-   */
+  /** Sends a batch of cancels, and returns false if it must be sent again. */
   async #send(batch: readonly Cancel[]): Promise<boolean> {
     const { client, queue } = this.settings;
     const ids = batch.map(({ dequeueId }) => dequeueId);

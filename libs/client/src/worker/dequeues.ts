@@ -67,10 +67,17 @@ export class Dequeues {
     this.#requested -= max;
   }
 
-  bodyOf(size: DequeueSize, keepaliveTimeoutMs: number) {
-    return { ...size, workerId: this.parts.settings.workerId, keepaliveTimeoutMs, ...this.#types };
+  bodyOf(size: DequeueSize) {
+    const { workerId, keepaliveTimeoutMs } = this.parts.settings;
+    return {
+      ...size,
+      workerId,
+      ...(keepaliveTimeoutMs === null ? {} : { keepaliveTimeoutMs }),
+      ...this.#types,
+    };
   }
 
+  /** The header `Spool-Keepalive-Timeout` makes Spool put the queue's timeout on each task, for its handler. */
   headersOf(dequeueId: string): Record<string, string> {
     const headers = { [dequeueIdHeader]: dequeueId };
     const hasOwnTimeout = this.parts.settings.keepaliveTimeoutMs !== null;
@@ -81,14 +88,13 @@ export class Dequeues {
    * Adds the tasks of a dequeue response to the tasks that the worker holds. `terms.leaseMs` is needed only if the
    * dequeue was a long poll.
    */
-  take(tasks: readonly LeasedTask[], read: CallTimes, sentTimeoutMs: number, terms: LeaseTerms): void {
+  take(tasks: readonly LeasedTask[], read: CallTimes, terms: LeaseTerms): void {
     const { held, leases, reservations, events, loopWatch, isStopping, onTaken } = this.parts;
     this.#isQueueEmpty = tasks.length === 0;
     const [first] = tasks;
     if (first === undefined) return;
-    // The response includes the keepalive timeout only if the service used the queue's setting. Otherwise the timeout
-    // from the request applies.
-    const timeoutMs = first.keepaliveTimeoutMs ?? sentTimeoutMs;
+    const timeoutMs = terms.keepaliveTimeoutMs;
+    if (timeoutMs === undefined) throw new TypeError('The response has tasks, but no keepaliveTimeoutMs.');
     const now = { wallMs: Date.now(), monotonicMs: performance.now() };
     const arrivedAtMs = loopWatch.arrivalMs(read.sentAtMs, now.monotonicMs);
     const unreadMs = now.monotonicMs - arrivedAtMs;

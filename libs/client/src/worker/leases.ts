@@ -13,9 +13,9 @@ export interface CallTimes {
 }
 
 /**
- * The earliest time at which the leases of a dequeue response can lapse (R31). Null if the service is too old to send
- * `leaseMs`. Also null if `maxRunMs` has shortened the leases, because the caller would mistake their early end for a
- * late response.
+ * The earliest time at which the leases of a dequeue response can lapse (R31). Null for an exchange, which does not
+ * wait and so needs no `leaseMs`. Also null if `maxRunMs` has shortened the leases, because the caller would mistake
+ * their early end for a late response.
  */
 export const promisedEndMs = ({ sentAtMs }: CallTimes, { leaseMs, maxLeaseMs }: LeaseTerms): number | null =>
   leaseMs === undefined || leaseMs === maxLeaseMs ? null : sentAtMs + leaseMs;

@@ -61,8 +61,7 @@ export class Poller {
       else backoff.recordSuccess();
       sizer.notePoll(size, tasks, respondedAtMs);
       // An empty result is ignored if the dequeue did not wait, because it does not show that the worker is idle.
-      if (waitMs > 0 || tasks.length > 0)
-        this.dequeues.take(tasks, { sentAtMs, respondedAtMs }, keepaliveTimeoutMs, terms);
+      if (waitMs > 0 || tasks.length > 0) this.dequeues.take(tasks, { sentAtMs, respondedAtMs }, terms);
       events.measure({ name: 'poll', asked: size.max, taken: tasks.length, durationMs });
     } catch (error) {
       if (this.#aborting.signal.aborted || startup.failsWith(error)) return;
@@ -92,18 +91,14 @@ export class Poller {
   }
 
   #send(poll: Poll): Promise<{ readonly tasks: readonly LeasedTask[] }> {
-    const { settings, sizer, isStopping } = this.parts;
+    const { settings, isStopping } = this.parts;
     const options = { signal: this.#aborting.signal, headers: this.dequeues.headersOf(poll.dequeueId) };
-    return sizer
-      .ask(poll.size, (size) => {
-        const body = { waitMs: poll.waitMs, ...this.dequeues.bodyOf(size, poll.keepaliveTimeoutMs) };
-        return settings.client.tasks.dequeue(settings.queue, body, options);
-      })
-      .catch((error: unknown) => {
-        // If the worker is stopping, the shutdown has already cancelled this poll.
-        if (!isStopping() && mayHaveLeased(error)) this.#cancel(poll);
-        throw error;
-      });
+    const body = { waitMs: poll.waitMs, ...this.dequeues.bodyOf(poll.size) };
+    return settings.client.tasks.dequeue(settings.queue, body, options).catch((error: unknown) => {
+      // If the worker is stopping, the shutdown has already cancelled this poll.
+      if (!isStopping() && mayHaveLeased(error)) this.#cancel(poll);
+      throw error;
+    });
   }
 
   #cancel({ dequeueId, waitMs, keepaliveTimeoutMs }: Poll, onConfirmed?: () => void): void {

@@ -16,7 +16,7 @@ export class RunLimit {
 
   /**
    * Updates the limit after a request to extend the lease by `timeoutMs`. If Spool granted a shorter `leaseMs`, the
-   * lease has reached the limit. Older services send no `leaseMs`.
+   * lease has reached the limit.
    */
   follow(leaseMs: number | undefined, timeoutMs: number, sentAtMs: number): void {
     if (leaseMs === undefined || sentAtMs < this.#sentAtMs) return;

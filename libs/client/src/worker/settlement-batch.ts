@@ -33,10 +33,7 @@ const leaseCodes: ReadonlySet<string> = new Set([
 const followUpIssueOf = ({ errors }: SpoolProblem, index: number): string | null => {
   const member = `/complete/${index}/followUps`;
   const issue = errors.find(({ path }) => path === member || path.startsWith(`${member}/`));
-  if (issue === undefined) return null;
-  return issue.path === member
-    ? `${issue.message} The service is older than follow-ups: upgrade it.`
-    : `/followUps${issue.path.slice(member.length)}: ${issue.message}`;
+  return issue === undefined ? null : `/followUps${issue.path.slice(member.length)}: ${issue.message}`;
 };
 
 /** The options of a call that settles. Its timeout is half of the lease, which leaves time for a second try. */
@@ -121,9 +118,8 @@ export class SettlementBatch {
   }
 
   /**
-   * Handles an exchange that was refused as a whole because of follow-ups, for example by a service too old to know
-   * them. The tasks with those follow-ups fail, and the other settlements are sent again at once. Returns false for
-   * other errors.
+   * Handles an exchange that was refused as a whole because of follow-ups. The tasks with those follow-ups fail, and
+   * the other settlements are sent again at once. Returns false for other errors.
    */
   failRefusedFollowUps(error: unknown): boolean {
     if (!(error instanceof SpoolProblem) || !isInvalidRequest(error)) return false;

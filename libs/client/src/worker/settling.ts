@@ -62,15 +62,20 @@ export class Settler {
     const sentAtMs = performance.now();
     try {
       const response = await this.#send(batch.items, size, keepaliveTimeoutMs);
-      const { tasks, maxLeaseMs, receivedAt } = response;
+      const { tasks, keepaliveTimeoutMs: timeoutMs, maxLeaseMs, receivedAt } = response;
       batch.applyExchange(response);
       sizer.noteExchange(size, tasks, sentAtMs, performance.now());
       // Count the leases from when the request was sent, so that the worker never overestimates how long they last.
       if (size.max > 0)
-        this.dequeues.take(tasks, { sentAtMs, respondedAtMs: sentAtMs }, keepaliveTimeoutMs, {
-          maxLeaseMs,
-          receivedAt,
-        });
+        this.dequeues.take(
+          tasks,
+          { sentAtMs, respondedAtMs: sentAtMs },
+          {
+            keepaliveTimeoutMs: timeoutMs,
+            maxLeaseMs,
+            receivedAt,
+          },
+        );
       const counts = { settled: batch.itemCount, asked: size.max, taken: tasks.length };
       events.measure({ name: 'exchange', ...counts, durationMs: performance.now() - sentAtMs });
     } catch (error) {
@@ -82,17 +87,14 @@ export class Settler {
   }
 
   #send(items: ExchangeItems, size: DequeueSize, keepaliveTimeoutMs: number) {
-    const { settings, sizer, cancels, ended } = this.parts;
+    const { settings, cancels, ended } = this.parts;
     const { client, queue } = settings;
     const options = settlingOptions(ended, keepaliveTimeoutMs);
     if (size.max === 0) return client.tasks.exchange(queue, items, options);
     const dequeueId = globalThis.crypto.randomUUID();
     const headers = this.dequeues.headersOf(dequeueId);
-    return sizer
-      .ask(size, (asked) => {
-        const dequeue = this.dequeues.bodyOf(asked, keepaliveTimeoutMs);
-        return client.tasks.exchange(queue, { dequeue, ...items }, { headers, ...options });
-      })
+    return client.tasks
+      .exchange(queue, { dequeue: this.dequeues.bodyOf(size), ...items }, { headers, ...options })
       .catch((error: unknown) => {
         if (mayHaveLeased(error)) cancels.add(dequeueId, keepaliveTimeoutMs);
         throw error;

@@ -264,9 +264,8 @@ export class Worker {
   }
 
   /**
-   * Reads the queue's keepalive timeout, unless a read is in flight or the worker is backing off. Each dequeue asks for
-   * the queue's timeout with a header, but an older service ignores that header. So the worker also sends the value
-   * itself.
+   * Reads the queue's keepalive timeout, unless a read is in flight or the worker is backing off. The worker needs it
+   * for its timers before the first task arrives. The queue's `lookahead` sizes the first reservations.
    */
   async #readKeepaliveTimeout(): Promise<void> {
     const { client, queue } = this.#settings;

@@ -59,16 +59,6 @@ describe('A change of a queue', () => {
     expect(await leasesAfter({ keepaliveTimeoutMs: 90_000 }, { client })).toEqual([90_000, 90_000]);
   });
 
-  it('leaves the timeout that the worker sent where its header does not arrive', async () => {
-    const withoutHeader: typeof fetch = (address, init) => {
-      const headers = new Headers(init?.headers);
-      headers.delete('spool-keepalive-timeout');
-      return fetch(address, { ...init, headers });
-    };
-    const client = new SpoolClient({ url: spool.url, apiKey: spool.apiKey, fetch: withoutHeader });
-    expect(await leasesAfter({ keepaliveTimeoutMs: 40_000 }, { client })).toEqual([60_000, 60_000]);
-  });
-
   it('has the worker keep each lease alive by its own timeout', async () => {
     const queue = await here.makeQueue({ keepaliveTimeoutMs: hourMs });
     const untilAborted = ({ signal }: WorkerTask) =>

@@ -2,7 +2,6 @@ import { leasesOf } from '../messages.js';
 import { type Case, check, shortLease, type Stage } from '../stage.js';
 
 const times = 'worker-protocol.md#the-times-of-a-lease';
-const newerFields = new Set(['leaseMs', 'maxLeaseMs', 'receivedAt', 'keepaliveTimeoutMs']);
 
 /** Runs a handler for longer than its lease, which must complete its task. */
 export const runLongHandler = async (
@@ -60,22 +59,6 @@ export const leaseCases: readonly Case[] = [
       const id = await stage.enqueue({});
       await stage.completed(id);
       check(!stage.referee.runs.has(lateToken), `Task ${id} started under a lease that had ended.`);
-    },
-  },
-  {
-    name: 'older-replica',
-    rule: 'Work with a replica that sends no times of a lease beside its tasks.',
-    source: times,
-    queue: shortLease,
-    async run(stage) {
-      stage.proxy.after = (_, reply) => {
-        if (leasesOf(reply).length === 0) return undefined;
-        const fields = Object.entries(JSON.parse(reply.text) as object).filter(
-          ([name]) => !newerFields.has(name),
-        );
-        return { ...reply, text: JSON.stringify(Object.fromEntries(fields)) };
-      };
-      await runLongHandler(stage);
     },
   },
 ];

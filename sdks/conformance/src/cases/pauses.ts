@@ -126,7 +126,7 @@ export const pauseCases: readonly Case[] = [
     async run(stage) {
       const { order } = refusingPartner(stage);
       await checkRetryInAnHour(stage, await stage.enqueue(order));
-      const ofOlderRelease = {
+      const refusal = {
         type: 'about:blank',
         requestId: 'r',
         code: 'not_found',
@@ -134,7 +134,7 @@ export const pauseCases: readonly Case[] = [
         title: 'Not Found',
         detail: 'No such route.',
       };
-      stage.proxy.before = (request) => (isPause(request) ? json(404, ofOlderRelease) : undefined);
+      stage.proxy.before = (request) => (isPause(request) ? json(404, refusal) : undefined);
       await checkRetryInAnHour(stage, await stage.enqueue(order, { limitKey }));
       stage.proxy.heal();
       const { id } = await stage.begin(order, { limitKey, maxAttempts: 1 });

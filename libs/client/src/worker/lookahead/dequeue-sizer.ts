@@ -1,5 +1,4 @@
 import { freshMs, limits, type ItemRefusal, type LeasedTask, type RunningResult } from '@spool/contracts';
-import { SpoolProblem } from '../../errors.js';
 
 /**
  * If the average run takes longer than this, lookahead is off. It would save a commit per task, which matters little
@@ -33,20 +32,11 @@ const minBudget = 128;
 const maxFutileResponses = 3;
 const betweenPollsMs = 1_000;
 const latePauseMs = 10_000;
-const unknownFieldPauseMs = 60_000;
 
 export interface DequeueSize {
   readonly max: number;
   readonly lookahead?: number;
 }
-
-/** Whether a request was refused because the service is too old to support lookahead. */
-const refusesLookahead = (error: unknown): boolean =>
-  error instanceof SpoolProblem &&
-  error.code === 'validation_failed' &&
-  [error.detail, ...error.errors.flatMap(({ path, message }) => [path, message])].some((text) =>
-    text.includes('lookahead'),
-  );
 
 /**
  * Chooses how many tasks a dequeue leases, and how many it reserves. Long reservations are efficient, but reserved
@@ -89,16 +79,6 @@ export class DequeueSizer {
       max: Math.min(free, Math.round(budget / Math.min(this.#expectedPerTask, lookahead))),
       lookahead,
     };
-  }
-
-  /** Sends a dequeue. If the service is too old to know `lookahead`, retries without that field. */
-  ask<Response>(size: DequeueSize, call: (size: DequeueSize) => Promise<Response>): Promise<Response> {
-    return call(size).catch((error: unknown) => {
-      if (size.lookahead === undefined || !refusesLookahead(error)) throw error;
-      // Lookahead is only paused, because the service may be upgraded while the worker runs.
-      this.#pausedUntilMs = performance.now() + unknownFieldPauseMs;
-      return call({ max: size.max });
-    });
   }
 
   /**

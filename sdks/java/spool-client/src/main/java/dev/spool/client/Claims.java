@@ -14,6 +14,7 @@ final class Claims {
   // Short enough that a dequeue whose response hangs is cancelled before a default lease ends.
   private static final long WAIT_MS = 15_000;
   private static final long CALL_MS = 10_000;
+  private static final long USUAL_TIMEOUT_MS = 30_000;
   private static final int MAX_PATIENT_CANCELS = 8;
 
   private record Answer<T>(T value, List<Lease> leases) {}
@@ -24,7 +25,7 @@ final class Claims {
   private final OutageLog outage;
   private final Consumer<Lease> onLease;
   private final Runnable onChange;
-  private final long fallbackTimeoutMs;
+  private final @Nullable Long ownTimeoutMs;
   private volatile @Nullable SpoolException problem;
   private @Nullable Runnable abortPoll;
   private boolean pausing;
@@ -47,8 +48,8 @@ final class Claims {
     this.onChange = onChange;
     workerId =
         Optional.ofNullable(settings.workerId()).orElseGet(() -> WorkerIds.take(settings.queue()));
-    fallbackTimeoutMs =
-        settings.keepaliveTimeout() == null ? 30_000 : settings.keepaliveTimeout().toMillis();
+    ownTimeoutMs =
+        settings.keepaliveTimeout() == null ? null : settings.keepaliveTimeout().toMillis();
   }
 
   /** How many tasks the open requests can bring. */
@@ -133,7 +134,7 @@ final class Claims {
     return new Json()
         .put("workerId", workerId)
         .put("max", max)
-        .put("keepaliveTimeoutMs", fallbackTimeoutMs)
+        .put("keepaliveTimeoutMs", ownTimeoutMs)
         .put("types", settings.others() == null ? settings.routes().keySet() : null);
   }
 
@@ -201,9 +202,6 @@ final class Claims {
         transport
             .post("queues/" + settings.queue() + "/" + action, body)
             .header("Spool-Dequeue-Id", id);
-    if (settings.keepaliveTimeout() == null) {
-      request.header("Spool-Keepalive-Timeout", "queue");
-    }
     long sentAt = Time.now();
     return transport.send(
         request,
@@ -212,7 +210,7 @@ final class Claims {
             new Answer<>(
                 reader.apply(response),
                 response.list("tasks", Json.class).stream()
-                    .map(task -> new Lease(task, response, sentAt, fallbackTimeoutMs))
+                    .map(task -> new Lease(task, response, sentAt))
                     .toList()));
   }
 
@@ -229,7 +227,8 @@ final class Claims {
   }
 
   private void cancel(String id) {
-    long leaseMs = Math.max(fallbackTimeoutMs, latestTimeoutMs);
+    long leaseMs =
+        Math.max(ownTimeoutMs == null ? USUAL_TIMEOUT_MS : ownTimeoutMs, latestTimeoutMs);
     // Only the first calls of an outage can have leased tasks, and the others must not pile up.
     boolean isPatient = givingBack < MAX_PATIENT_CANCELS;
     giveBack(

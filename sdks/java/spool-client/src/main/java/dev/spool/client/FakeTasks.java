@@ -42,7 +42,7 @@ final class FakeTasks implements MemoryOutbox {
           declaredQueues.getOrDefault(queue, new QueueSettings()).get("maxAttempts"));
     }
     return task.put("id", id)
-        .put("idempotencyKey", TaskFields.derivedIdempotencyKey(id, now))
+        .put("idempotencyKey", "task_" + id + "_" + now.toEpochMilli())
         .put("leaseToken", id)
         .put("queue", queue)
         .put("state", "ENQUEUED")

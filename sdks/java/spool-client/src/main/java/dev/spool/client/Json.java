@@ -82,6 +82,10 @@ final class Json {
     return find(name, String.class);
   }
 
+  long number(String name) {
+    return get(name, Number.class).longValue();
+  }
+
   long number(String name, long fallback) {
     return find(name, Number.class).map(Number::longValue).orElse(fallback);
   }

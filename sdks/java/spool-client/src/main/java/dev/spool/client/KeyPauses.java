@@ -144,8 +144,7 @@ final class KeyPauses {
       outage.failed(call.releases(), "pause a limitKey, and keeps trying", failure);
       repeats.plan(failure, () -> send(call));
     } else {
-      String hint = failure.status() == 404 ? " Spool 0.7.0 and earlier lack this call." : "";
-      warnOnce(call.lease(), failure.code(), failure.getMessage() + hint);
+      warnOnce(call.lease(), failure.code(), failure.getMessage());
       end(call, false);
     }
   }

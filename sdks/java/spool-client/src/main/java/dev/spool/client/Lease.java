@@ -53,21 +53,20 @@ final class Lease {
   /** Set while the handler runs. */
   @Nullable Attempt attempt;
 
-  Lease(Json task, Json response, long sentAt, long fallbackTimeoutMs) {
+  Lease(Json task, Json response, long sentAt) {
     this.task = task;
     id = task.string("id");
     token = task.string("leaseToken");
     key = task.findString("threadId").map(thread -> "thread " + thread).orElse(id);
     limitKey = task.findString("limitKey").orElse(null);
-    timeoutMs =
-        response.number("keepaliveTimeoutMs", task.number("keepaliveTimeoutMs", fallbackTimeoutMs));
+    timeoutMs = response.number("keepaliveTimeoutMs");
     task.put("keepaliveTimeoutMs", timeoutMs);
-    end = sentAt + response.number("leaseMs", 0);
+    end = sentAt + response.number("leaseMs");
     maxEnd = sentAt + response.number("maxLeaseMs", Time.NEVER);
     planKeepalive(isFinal() ? arrivedAt + timeoutMs / 3 : end - timeoutMs * 2 / 3);
     expiresAt =
         task.has("expiresAt")
-            ? sentAt + millis(task, "expiresAt") - receivedAt(response)
+            ? sentAt + millis(task, "expiresAt") - millis(response, "receivedAt")
             : Time.NEVER;
   }
 
@@ -79,11 +78,8 @@ final class Lease {
     renewals++;
     if (sentAt >= confirmedAt) {
       confirmedAt = sentAt;
-      // An older service sends no leaseMs.
-      if (result.has("leaseMs")) {
-        long leaseMs = result.number("leaseMs", 0);
-        maxEnd = sentAt + (leaseMs < timeoutMs ? leaseMs : Time.NEVER);
-      }
+      long leaseMs = result.number("leaseMs");
+      maxEnd = sentAt + (leaseMs < timeoutMs ? leaseMs : Time.NEVER);
     }
     end = Math.min(confirmedAt + timeoutMs, maxEnd);
     planKeepalive(confirmedAt + timeoutMs / 3);
@@ -139,12 +135,6 @@ final class Lease {
   private void planKeepalive(long at) {
     long leftMs = limitStop() - Time.now();
     keepaliveAt = leftMs > 200 ? Math.min(at, limitStop() - Math.min(1_000, leftMs / 2)) : at;
-  }
-
-  private long receivedAt(Json response) {
-    return response.has("receivedAt")
-        ? millis(response, "receivedAt")
-        : millis(task, "leaseExpiresAt") - timeoutMs;
   }
 
   private static long millis(Json object, String name) {

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream or an iterator that is also a list of its items. Middleware written for 0.5.0 expects
- * the handler's kind of sequence, and middleware written for 0.6.0 expects a list.
+ * A stream or an iterator that is also a list of its items. Middleware may treat a result as the
+ * handler's kind of sequence, or as the list that Spool will store.
  */
 final class ListedSequence implements InvocationHandler {
   private final BufferedItems items;

@@ -115,7 +115,10 @@ public final class QueueSettings extends AbstractMap<String, Object> {
     return with("retention.deadMs", dead);
   }
 
-  /** Keeps dead tasks until a restart or deletion. That is the default, unless {@link #withRetentionDead} is set. */
+  /**
+   * Keeps dead tasks until a restart or deletion. That is the default, unless {@link
+   * #withRetentionDead} is set.
+   */
   public QueueSettings withRetentionKeepDead(boolean keepDead) {
     return with("retention.keepDead", keepDead);
   }

@@ -115,7 +115,10 @@ public final class ScheduleSettings {
     return with("catchUpWindowMs", window);
   }
 
-  /** Runs the latest missed time however late. That is the default, unless a catch-up or its window is set. */
+  /**
+   * Runs the latest missed time however late. That is the default, unless a catch-up or its window
+   * is set.
+   */
   public ScheduleSettings withCatchUpBeyondWindow(boolean beyondWindow) {
     return with("catchUpBeyondWindow", beyondWindow);
   }

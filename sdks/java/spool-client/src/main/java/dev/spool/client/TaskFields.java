@@ -3,12 +3,9 @@ package dev.spool.client;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The fields that a task has wherever you meet it. */
 public abstract class TaskFields {
-  private static final AtomicBoolean hasWarnedOfMissingKey = new AtomicBoolean();
-
   final Json fields;
   final Codec codec;
 
@@ -30,23 +27,9 @@ public abstract class TaskFields {
    * It stays the same when a dead task is restarted or forwarded. A restart with a different
    * payload gets a new key. The key has nothing to do with the {@code Idempotency-Key} header that
    * a producer sends to Spool.
-   *
-   * <p>If the server is too old to send a key, this method derives one and logs a warning once. A
-   * derived key stays the same through retries, but not through a restart or a forward.
    */
   public String idempotencyKey() {
-    Optional<String> sent = fields.findString("idempotencyKey");
-    if (sent.isEmpty() && !hasWarnedOfMissingKey.getAndSet(true)) {
-      Log.warn(
-          "Spool has sent a task without an idempotency key, so the key is derived from its id and"
-              + " changes when the task is restarted or forwarded. Upgrade Spool.");
-    }
-    return sent.orElseGet(() -> derivedIdempotencyKey(id(), enqueuedAt()));
-  }
-
-  /** The key that Spool gives to a task that is neither a restart nor a forward. */
-  static String derivedIdempotencyKey(String id, Instant enqueuedAt) {
-    return "task_" + id + "_" + enqueuedAt.toEpochMilli();
+    return fields.string("idempotencyKey");
   }
 
   /** The name of the queue. */

@@ -24,7 +24,8 @@ class ForeignResponsesTest {
   /** The lease is too short to start the task, so the worker releases the task. */
   private static final String LATE_TASK =
       """
-      {'leaseMs':0,'maxLeaseMs':0,'tasks':[{'id':'1','leaseToken':'1','queue':'mails','payload':1,
+      {'leaseMs':0,'maxLeaseMs':0,'keepaliveTimeoutMs':30000,
+      'tasks':[{'id':'1','leaseToken':'1','queue':'mails','payload':1,
       'attempt':1,'maxAttempts':1,'priority':5,
       'enqueuedAt':'2026-01-01T00:00:00Z','scheduledAt':'2026-01-01T00:00:00Z'}]}""";
 

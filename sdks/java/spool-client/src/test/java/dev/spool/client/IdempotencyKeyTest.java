@@ -24,23 +24,4 @@ class IdempotencyKeyTest {
       id = spool.restartDeadTask(id);
     }
   }
-
-  @Test
-  void isDerivedWithOneWarningIfTheServerSendsNone() {
-    var old = new Json().put("id", "7").put("enqueuedAt", "2026-11-30T01:02:03.004Z");
-    try (var logged = new Logged()) {
-      assertThat(keyOf(old.copy().put("idempotencyKey", "sent"))).isEqualTo("sent");
-      Log.flush();
-      assertThat(logged.lines).noneMatch(line -> line.contains("idempotency key"));
-
-      assertThat(keyOf(old)).isEqualTo("task_7_1796000523004");
-      assertThat(keyOf(old.copy().put("id", "8"))).isEqualTo("task_8_1796000523004");
-      Log.flush();
-      assertThat(logged.lines).filteredOn(line -> line.contains("idempotency key")).hasSize(1);
-    }
-  }
-
-  private static String keyOf(Json fields) {
-    return new TaskView<>(fields, Codec.detect(), Object.class).idempotencyKey();
-  }
 }

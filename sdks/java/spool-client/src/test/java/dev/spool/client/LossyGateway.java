@@ -18,7 +18,7 @@ final class LossyGateway implements AutoCloseable {
   final SpoolClient client;
   volatile Predicate<String> losesNext = request -> false;
 
-  /** Answers these requests with 404, as a Spool that lacks their route. */
+  /** Answers these requests with 404, as for an unknown route. */
   volatile Predicate<String> lacks = request -> false;
 
   private final java.util.concurrent.ExecutorService threads = Executors.newCachedThreadPool();

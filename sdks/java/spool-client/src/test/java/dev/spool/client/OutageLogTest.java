@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 class OutageLogTest {
   private static final String ONE_TASK =
       """
-      {"leaseMs":30000,"tasks":[{"id":"1","leaseToken":"1","queue":"mails","payload":1,
+      {"leaseMs":30000,"keepaliveTimeoutMs":30000,"tasks":[{"id":"1","leaseToken":"1","queue":"mails","payload":1,
       "attempt":1,"maxAttempts":1,"priority":5,
       "enqueuedAt":"2026-01-01T00:00:00Z","scheduledAt":"2026-01-01T00:00:00Z"}]}""";
 

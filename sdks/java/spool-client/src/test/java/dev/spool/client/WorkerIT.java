@@ -205,9 +205,8 @@ class WorkerIT extends WithSpool {
     var lease =
         new Lease(
             Json.parse("{\"id\":\"1\",\"leaseToken\":\"1\"}"),
-            Json.parse("{\"leaseMs\":600000,\"maxLeaseMs\":600000}"),
-            now,
-            3_600_000);
+            Json.parse("{\"leaseMs\":600000,\"maxLeaseMs\":600000,\"keepaliveTimeoutMs\":3600000}"),
+            now);
     assertThat(lease.isEnding(now + 596_999)).isFalse();
     assertThat(lease.isEnding(now + 597_000)).isTrue();
   }

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Timeout;
 class SpoolHealthTest {
   private static final byte[] ONE_TASK =
       """
-      {"leaseMs":3000,"maxLeaseMs":3000,"tasks":[{"id":"1","leaseToken":"1","queue":"q",
+      {"leaseMs":3000,"maxLeaseMs":3000,"keepaliveTimeoutMs":30000,
+      "tasks":[{"id":"1","leaseToken":"1","queue":"q",
       "payload":null,"attempt":1,"maxAttempts":1,"priority":5,
       "enqueuedAt":"2026-01-01T00:00:00Z","scheduledAt":"2026-01-01T00:00:00Z"}]}"""
           .getBytes(UTF_8);
