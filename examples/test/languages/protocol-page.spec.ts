@@ -89,8 +89,10 @@ describe('The worker on that page', () => {
     ]);
   });
 
-  it('sends a keepalive first if a response has no leaseMs', async () => {
-    const { first, calls } = await startOn([quick], { rewrite: (body) => body.replace('leaseMs', 'other') });
+  it('sends a keepalive first if little of the lease is left', async () => {
+    const { first, calls } = await startOn([quick], {
+      rewrite: (body) => body.replace(/"leaseMs":\d+/, '"leaseMs":10000'),
+    });
     expect((await ended(first)).state).toBe('COMPLETED');
     expect(calls.slice(0, 3)).toEqual(['dequeue', 'keepalive', 'exchange']);
   });
