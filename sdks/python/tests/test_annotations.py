@@ -190,28 +190,20 @@ def handle(task: Task[Order]):
     assert "cannot read its payload" not in caplog.text
 
 
-def test_a_union_reads_one_member_although_another_never_resolves(load):
-    shop = load("""
-class Paid(TypedDict):
-    receipt: Receipt
-class Due(TypedDict):
-    day: date
-""")
-    assert JsonCodec().decode('{"day":"2030-01-02"}', shop.Paid | shop.Due) == {
-        "day": date(2030, 1, 2)
-    }
-
-
 class Marked(TypedDict):
     day: ReadOnly[date]
     count: ReadOnly[NotRequired[Annotated[int, pydantic.Field(gt=0)]]]
     until: NotRequired[ReadOnly[date]]
 
 
+@pytest.mark.filterwarnings("ignore:.*ReadOnly")
 def test_the_fields_of_a_typed_dict_can_be_read_only():
     decode = JsonCodec().decode
     assert decode('{"day":"2030-01-02"}', Marked) == {"day": date(2030, 1, 2)}
     assert decode('{"day":"2030-01-02","until":"2031-01-02"}', Marked)["until"].year == 2031
-    for text, message in (("{}", "day is missing"), ('{"day":"2030-01-02","count":0}', "than 0")):
+    for text, message in (
+        ("{}", "day: Field required"),
+        ('{"day":"2030-01-02","count":0}', "than 0"),
+    ):
         with pytest.raises(ValueError, match=message):
             decode(text, Marked)

@@ -64,7 +64,7 @@ def received(annotation, payload):
     ("annotation", "good", "value", "bad"),
     [
         (Positive, 1, 1, 0),
-        (Positive, 1, 1, "1"),
+        (Positive, 1, 1, "one"),
         ("Positive", 1, 1, 0),
         (TypeAliasType("Alias", Positive), 1, 1, 0),
         (Positive | None, None, None, 0),

@@ -57,7 +57,7 @@ def test_runs_every_kind_of_handler(handler):
     for run in (FakeClient().run(handler, task), asyncio.run(AsyncFakeClient().run(handler, task))):
         assert (run.result, run.logs) == (8, ["Charged."])
         assert [(t.queue, t.payload) for t in run.follow_ups(Order)] == [("mail", Order(4))]
-    with pytest.raises(InvalidPayloadError, match="id is missing"):
+    with pytest.raises(InvalidPayloadError, match="id: Field required"):
         FakeClient().run(handler, NewTask({}))
 
 

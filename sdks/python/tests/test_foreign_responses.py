@@ -17,7 +17,10 @@ UNWANTED = {"id": "1", "leaseToken": "1", "queue": "orders", "type": "other"}
 
 @pytest.mark.parametrize(
     ("action", "first_response"),
-    [("cancel-dequeues", {}), ("release", {"tasks": [UNWANTED], "leaseMs": 30_000})],
+    [
+        ("cancel-dequeues", {}),
+        ("release", {"tasks": [UNWANTED], "leaseMs": 30_000, "keepaliveTimeoutMs": 30_000}),
+    ],
 )
 def test_a_call_is_repeated_until_spool_confirms_it(action, first_response, until):
     responses = {"dequeue": iter([first_response]), action: iter(FOREIGN)}

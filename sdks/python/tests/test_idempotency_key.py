@@ -1,26 +1,10 @@
-import json
-from datetime import datetime, timezone
-
 import pytest
-from standardwebhooks import Webhook
 
-from spool import NewTask, NonRetryableError, TaskFailedError, Worker, verify_push
+from spool import NewTask, NonRetryableError, TaskFailedError, Worker
 from spool.testing import FakeClient
 
-SECRET = "whsec_c2VjcmV0c2VjcmV0"
 
-
-def pushed(**fields):
-    body, now = json.dumps(fields), datetime.now(timezone.utc)
-    headers = {
-        "webhook-id": "1",
-        "webhook-timestamp": str(int(now.timestamp())),
-        "webhook-signature": Webhook(SECRET).sign("1", now, body),
-    }
-    return verify_push(body.encode(), headers, SECRET)
-
-
-def test_stays_through_restarts_in_the_fake(caplog):
+def test_stays_through_restarts_in_the_fake():
     worker = Worker("orders", client=FakeClient())
 
     @worker.default_handler
@@ -37,14 +21,3 @@ def test_stays_through_restarts_in_the_fake(caplog):
             client.wait_for(task_id, timeout=30)
         assert client.get_task(task_id).error.message == key
         task_id = client.restart_dead_task(task_id)
-    assert "Upgrade Spool" not in caplog.text
-
-
-def test_is_derived_with_one_warning_if_the_server_sends_none(caplog):
-    at = "2026-11-30T01:02:03.004Z"
-    assert pushed(id="7", enqueuedAt=at, idempotencyKey="sent").idempotency_key == "sent"
-    assert not caplog.records
-
-    assert pushed(id="7", enqueuedAt=at).idempotency_key == "task_7_1796000523004"
-    assert pushed(id="8", enqueuedAt=at).idempotency_key == "task_8_1796000523004"
-    assert caplog.text.count("Upgrade Spool") == 1

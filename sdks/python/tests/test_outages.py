@@ -105,7 +105,12 @@ def test_a_busy_worker_logs_an_outage_once(server, until, caplog):
         until(lambda: task.cancelled)
         cancelled.append(task.id)
 
-    leased = {"tasks": tasks, "leaseMs": 2000, "results": [{"status": "ok"}] * 8}
+    leased = {
+        "tasks": tasks,
+        "leaseMs": 2000,
+        "keepaliveTimeoutMs": 2000,
+        "results": [{"status": "ok", "leaseMs": 2000}] * 8,
+    }
     server.reply = (200, {}, json.dumps(leased).encode())
     with worker:
         until(lambda: len(cancelled) == 8)

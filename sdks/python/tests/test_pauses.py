@@ -202,9 +202,17 @@ def test_an_unstarted_task_of_the_key_waits_for_the_answer(answers, endings, sta
         for name in ("complete", "fail"):
             ended.update({item["id"]: name for item in body.get(name, [])})
         lists = {"results": "items", "complete": "complete", "fail": "fail"}
-        results = {name: [{"status": "ok"}] * len(body.get(of, [])) for name, of in lists.items()}
+        results = {
+            name: [{"status": "ok", "leaseMs": 30_000}] * len(body.get(of, []))
+            for name, of in lists.items()
+        }
         found = batches.pop() if batches else []
-        return 200, results | {"tasks": found, "leaseMs": 30_000, "releasedIds": []}
+        return 200, results | {
+            "tasks": found,
+            "leaseMs": 30_000,
+            "keepaliveTimeoutMs": 30_000,
+            "releasedIds": [],
+        }
 
     class Handler(BaseHTTPRequestHandler):
         def do_POST(self):

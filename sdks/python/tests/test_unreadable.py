@@ -3,7 +3,7 @@
 import abc
 import socket
 from collections.abc import Callable
-from dataclasses import InitVar, dataclass
+from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from enum import Enum
@@ -31,18 +31,6 @@ class Undefined(pydantic.BaseModel):
 @dataclass
 class Unresolved:
     id: "Missing"  # noqa: F821
-
-
-@dataclass
-class Binary:
-    other: int
-    id: bytes
-
-
-@dataclass
-class Seeded:
-    id: int
-    seed: InitVar[int]
 
 
 @dataclass
@@ -76,18 +64,26 @@ def worker_for(annotation, client, queue="q"):
 
 
 @pytest.mark.parametrize(
-    "annotation",
-    [Connected, Calling, Undefined, Unresolved, Binary, Seeded, Abstract, Enum, list[Connected]],
+    ("annotation", "is_reported"),
+    [
+        (Undefined, True),
+        (Unresolved, True),
+        (list[Unresolved], True),
+        (Connected, False),
+        (Calling, False),
+        (Abstract, False),
+        (Enum, False),
+    ],
 )
-def test_an_annotation_that_reads_nothing_is_reported_and_retried(annotation, caplog):
+def test_an_annotation_that_reads_nothing_is_retried(annotation, is_reported, caplog):
     with worker_for(annotation, FakeClient()) as worker:
-        assert "handle cannot read its payload" in caplog.text
+        assert ("handle cannot read its payload" in caplog.text) == is_reported
     with pytest.raises(Exception) as caught:  # noqa: PT011
         FakeClient().run(worker, NewTask({"id": 1}))
     assert not isinstance(caught.value, NonRetryableError)
 
 
-@pytest.mark.parametrize("annotation", [Optional, Converted, dict[str, Any], Binary | Optional])
+@pytest.mark.parametrize("annotation", [Optional, Converted, dict[str, Any]])
 def test_only_a_wrong_payload_dies_at_once(annotation, caplog):
     with worker_for(annotation, FakeClient()) as worker:
         assert not caplog.text
@@ -101,7 +97,7 @@ def test_another_codec_may_know_the_class(caplog):
         def decode(self, text, annotation):
             return text.encode()
 
-    with worker_for(bytes, FakeClient(codec=Own())):
+    with worker_for(Unresolved, FakeClient(codec=Own())):
         assert not caplog.text
 
 

@@ -3,6 +3,7 @@ from __future__ import annotations
 import math
 import pickle
 import re
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta, timezone
 from decimal import Decimal
@@ -63,8 +64,11 @@ class Invoice(pydantic.BaseModel, strict=True):
         ({"x": 0.1}, Point, '{"x":0.1}'),
         ({7: (Colour.RED, None)}, dict[int, tuple[Colour, None]], '{"7":["red",null]}'),
         ({2, 1}, set[NewType("Id", int)], "[1,2]"),
-        (NOON, datetime | None, '"2030-01-01T12:00:00+00:00"'),
+        (NOON.replace(tzinfo=None), datetime | None, '"2030-01-01T12:00:00"'),
+        (b"abc", bytes, '"abc"'),
         (UUID(int=0), UUID, '"00000000-0000-0000-0000-000000000000"'),
+        ([1], Iterable[int], "[1]"),
+        ({None: 1}, dict[int | None, int], '{"null":1}'),
         ("1", Decimal | str, '"1"'),
         (["ü\ud800\0", Decimal("1.50")], object, '["ü\\ud800\\u0000",1.50]'),
         (
@@ -79,6 +83,12 @@ def test_a_value_comes_back_unchanged(value, annotation, text):
     assert repr(codec.decode(text, annotation)) == repr(value)
 
 
+def test_a_time_keeps_its_offset():
+    assert codec.encode([NOON]) == '["2030-01-01T12:00:00+00:00"]'
+    for value in (NOON, NOON.astimezone(timezone(timedelta(seconds=3208)))):
+        assert codec.decode(codec.encode(value), datetime) == value
+
+
 def test_reads_what_other_languages_write():
     assert codec.decode('{"id":1.0,"price":"2.5","new":0}', Priced) == Priced(1, Decimal("2.5"))
     assert codec.decode('"2030-01-01T12:00:00.000000000Z"', datetime) == NOON
@@ -87,13 +97,13 @@ def test_reads_what_other_languages_write():
 @pytest.mark.parametrize(
     ("text", "annotation", "message"),
     [
-        ('{"items":[{}]}', Page[Line], "$.items[0].id is missing"),
-        ('{"id":true}', Line, "$.id is not a valid int"),
-        ('{"id":1.5}', Line, "$.id is not a valid int"),
-        ("1e999999999", int, "not a valid int"),
+        ('{"items":[{}]}', Page[Line], "$.items[0].id: Field required"),
+        ('{"id":"private"}', Line, "$.id: Input should be a valid integer"),
+        ('{"id":1.5}', Line, "$.id: Input should be a valid integer"),
+        ("1e999999999", int, "out of range"),
         ("1e99999999999999999999999", object, "out of range"),
-        ("null", Line, "got null"),
-        ('"private"', Literal["a"], "Literal"),
+        ("null", Line, "$: Input should be a dictionary"),
+        ('"private"', Literal["a"], "Input should be 'a'"),
         ('{"due":"private"}', Invoice, "$.grandTotal: Field required"),
     ],
 )
@@ -109,7 +119,14 @@ def test_refuses_what_json_would_spoil():
 
     cycle = []
     cycle.append(cycle)
-    for value in (float("nan"), Decimal("inf"), {1: 0, "1": 0}, cycle, b"", Login(password="x")):
+    for value in (
+        float("nan"),
+        Decimal("inf"),
+        {1: 0, "1": 0},
+        cycle,
+        b"\xff",
+        Login(password="x"),
+    ):
         with pytest.raises((TypeError, ValueError)):
             codec.encode(value)
 

@@ -356,8 +356,8 @@ print(take("b")) if os.fork() == 0 else os.wait()
 @pytest.mark.parametrize(("limit", "stop"), [(600, 597), (5, 4)])
 def test_a_handler_stops_at_most_three_seconds_before_max_run(limit, stop):
     now = time.monotonic()
-    terms = {"leaseMs": limit * 1000, "maxLeaseMs": limit * 1000}
-    lease = Lease(Fields({"id": "1", "leaseToken": "1"}), Fields(terms), now, 3600)
+    terms = {"leaseMs": limit * 1000, "maxLeaseMs": limit * 1000, "keepaliveTimeoutMs": 3_600_000}
+    lease = Lease(Fields({"id": "1", "leaseToken": "1"}), Fields(terms), now)
     assert (lease.is_ending(now + stop - 0.1), lease.is_ending(now + stop + 0.5)) == (False, True)
 
 

@@ -1,13 +1,16 @@
-"""Reads signatures whose annotations Python evaluates only on demand, as it does from 3.14."""
+"""Reads annotations, also those that Python evaluates only on demand, as it does from 3.14."""
 
 import inspect
 import sys
 from collections.abc import Callable, Mapping
 from contextlib import suppress
+from dataclasses import is_dataclass
+from functools import lru_cache
 from types import CellType, FunctionType
+from typing import Annotated, TypeVar, get_args, get_origin, get_type_hints
 
 if sys.version_info >= (3, 14):
-    from annotationlib import Format, call_annotate_function, get_annotations
+    from annotationlib import Format, call_annotate_function
 
 
 def signature(function: object, *, follow_wrapped: bool = True) -> inspect.Signature:
@@ -21,10 +24,55 @@ def signature(function: object, *, follow_wrapped: bool = True) -> inspect.Signa
     return inspect.signature(function, follow_wrapped=follow_wrapped)
 
 
-def of_class(kind: object) -> Mapping[str, object] | None:
-    if sys.version_info >= (3, 14):
-        return get_annotations(kind, format=Format.FORWARDREF) if isinstance(kind, type) else None
-    return getattr(kind, "__annotations__", None)
+def name_of(annotation: object) -> str:
+    plain = isinstance(annotation, type) and not get_args(annotation)
+    return str(getattr(annotation, "__name__", annotation) if plain else annotation)
+
+
+def underlying(annotation: object) -> object:
+    """The type behind any aliases and metadata."""
+    kind = get_origin(annotation) or annotation
+    if kind is Annotated:
+        return underlying(get_args(annotation)[0])
+    if isinstance(kind, type) or not hasattr(kind, "__value__"):
+        return annotation
+    return underlying(_bind(kind.__value__, annotation))
+
+
+@lru_cache(maxsize=1024)
+def inherited_fields(kind: type) -> dict[str, object]:
+    """The fields that a dataclass gets from a base such as `Page[Order]`. Pydantic sees `Any`."""
+    found: dict[str, object] = {}
+    for base in vars(kind).get("__orig_bases__", kind.__bases__):
+        if is_dataclass(parent := get_origin(base) or base) and isinstance(parent, type):
+            hints = (get_type_hints(parent) if get_args(base) else {}) | inherited_fields(parent)
+            for name, hint in hints.items():
+                if name in inherited_fields(parent) or _bind(hint, base) != hint:
+                    found[name] = _bind(hint, base)
+    own = inspect.get_annotations(kind) if found else {}
+    return {name: hint for name, hint in found.items() if name not in own}
+
+
+def _bind(hint: object, owner: object) -> object:
+    """Puts the arguments of an owner such as `Page[Order]` into a hint such as `list[T]`."""
+    variables = getattr(get_origin(owner), "__parameters__", ())
+    bound = dict(zip(variables, get_args(owner), strict=False))
+    if isinstance(hint, TypeVar):
+        return bound.get(hint, object)
+    variables = getattr(hint, "__parameters__", ())
+    if variables and get_origin(hint) and hasattr(hint, "__getitem__"):
+        return hint[tuple(bound.get(variable, object) for variable in variables)]
+    return hint
+
+
+def has_constraints(annotation: object) -> bool:
+    """Whether `Annotated` has metadata for pydantic, and not only notes."""
+    metadata = get_args(annotation)[1:] if get_origin(annotation) is Annotated else ()
+    return any(
+        hasattr(item, "__get_pydantic_core_schema__")
+        or type(item).__module__.startswith(("pydantic.", "annotated_types"))
+        for item in metadata
+    ) or any(map(has_constraints, get_args(annotation)))
 
 
 def capture(function: object) -> Callable[[], Mapping[str, object]]:

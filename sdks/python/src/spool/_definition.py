@@ -8,7 +8,8 @@ from dataclasses import dataclass, field, is_dataclass
 from datetime import datetime
 from typing import TYPE_CHECKING, Generic, Literal, TypedDict, TypeVar, get_origin, overload
 
-from . import _checks, _pydantic
+from . import _checks
+from ._core_schema import is_model
 from ._new_task import Backoff, NewTask
 from ._types import Duration
 
@@ -65,7 +66,7 @@ class TaskDefinition(Generic[P]):
         kind = get_origin(self.payload_type) or self.payload_type
         # An instance of a generic model need not have the class with the arguments.
         kind = getattr(kind, "__pydantic_generic_metadata__", {}).get("origin") or kind
-        if isinstance(kind, type) and (is_dataclass(kind) or _pydantic.is_model(kind)):
+        if isinstance(kind, type) and (is_dataclass(kind) or is_model(kind)):
             _checks.instance(f"The payload of {self.type}", payload, kind)
         return DefinedTask(
             payload, type=self.type, queue=self.queue, payload_type=self.payload_type, **options

@@ -44,7 +44,9 @@ def write(value: object, simplify: Callable[[object], object] = _refuse, level: 
         return float.__repr__(value) if math.isfinite(value) else _refuse(value)
     if isinstance(value, Decimal):
         return Decimal.__str__(value) if value.is_finite() else _refuse(value)
-    if not isinstance(value, (dict, list, tuple, Mapping)):
+    # The fields of a NamedTuple can have serializers.
+    is_named_tuple = isinstance(value, tuple) and hasattr(value, "_fields")
+    if is_named_tuple or not isinstance(value, (dict, list, tuple, Mapping)):
         return write(simplify(value), simplify, level)
     if level > _MAX_LEVELS:
         raise ValueError(f"The value has more than {_MAX_LEVELS} levels, or contains itself.")
@@ -71,16 +73,14 @@ parse: Callable[[str], object] = json.JSONDecoder(
 ).decode
 
 
-def with_floats(value: object, same_digits: bool = False) -> object:
-    """Turns each Decimal into a float, if that float is written with the same value or digits."""
+def with_floats(value: object) -> object:
+    """Turns each Decimal into a float, if that float is written with the same value."""
     if isinstance(value, dict):
-        return {key: with_floats(item, same_digits) for key, item in value.items()}
+        return {key: with_floats(item) for key, item in value.items()}
     if isinstance(value, list):
-        return [with_floats(item, same_digits) for item in value]
-    if isinstance(value, Decimal):
-        written = Decimal(repr(float(value)))
-        if written.as_tuple() == value.as_tuple() if same_digits else written == value:
-            return float(value)
+        return [with_floats(item) for item in value]
+    if isinstance(value, Decimal) and Decimal(repr(float(value))) == value:
+        return float(value)
     return value
 
 

@@ -98,9 +98,10 @@ class NewTask:
 
 
 def encode_task(task: NewTask, codec: Codec) -> dict[str, object]:
+    declared = getattr(task, "payload_type", object)
     return _options(_checks.instance("A task", task, NewTask)) | present(
         traceparent=task.traceparent or _traces.current(),
-        payload=encode_checked(codec, "payload", task.payload, _checks.PAYLOAD_BYTES),
+        payload=encode_checked(codec, "payload", task.payload, _checks.PAYLOAD_BYTES, declared),
     )
 
 

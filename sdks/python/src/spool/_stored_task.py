@@ -4,8 +4,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Generic, cast
 
-from ._codec import Codec, JsonCodec
-from ._convert import name_of
+from ._annotations import name_of
+from ._codec import Codec, JsonCodec, decode_member
 from ._errors import SpoolError
 from ._json import Fields, with_floats
 from ._task_fields import TaskFields
@@ -73,7 +73,7 @@ class TaskDetail(TaskSummary, Generic[P_co]):
     @property
     def payload(self) -> object:
         """The payload, read without a class."""
-        return self._codec.decode(self._fields.text("payload"), object)
+        return decode_member(self._codec, self._fields, "payload", object)
 
     @property
     def result(self) -> P_co | None:
@@ -91,8 +91,8 @@ def read_progress(codec: Codec, text: str) -> object:
 def read_result(codec: Codec, task_id: str, task: Fields, annotation: object) -> object:
     try:
         # No codec has written a missing result.
-        reader = codec if "result" in task else JsonCodec(expect_serialized=False)
-        return reader.decode(task.text("result"), annotation)
+        reader = codec if "result" in task else JsonCodec()
+        return decode_member(reader, task, "result", annotation)
     except Exception as cause:
         raise SpoolError(
             "invalid_result",

@@ -9,8 +9,8 @@ from datetime import datetime, timedelta
 from typing import Generic, Literal, cast, get_args
 
 from . import _checks
-from ._codec import Codec, encode_checked
-from ._convert import name_of
+from ._annotations import name_of
+from ._codec import Codec, decode_member, encode_checked
 from ._definition import queue_of
 from ._errors import InvalidPayloadError
 from ._json import Fields
@@ -37,7 +37,9 @@ class TaskView(TaskFields, Generic[P_co]):
         """The payload. Raises `InvalidPayloadError` if it does not fit its annotation."""
         if self._payload is _UNREAD:
             try:
-                self._payload = self._codec.decode(self._fields.text("payload"), self._annotation)
+                self._payload = decode_member(
+                    self._codec, self._fields, "payload", self._annotation
+                )
             except ValueError as error:
                 raise InvalidPayloadError(
                     f"The payload does not fit {name_of(self._annotation)}: {error}"

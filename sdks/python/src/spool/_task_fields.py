@@ -1,21 +1,10 @@
 """The fields that a task has in every response."""
 
-import threading
 from dataclasses import dataclass
-from datetime import datetime, timedelta, timezone
+from datetime import datetime
 
 from ._codec import Codec
 from ._json import Fields
-from ._runtime.background import logger
-
-_EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
-# The thread that warns takes this lock for good, so that no other thread warns again.
-_missing_key_warning = threading.Lock()
-
-
-def derived_idempotency_key(task_id: str, enqueued_at: datetime) -> str:
-    """The key that Spool gives to a task that is neither a restart nor a forward."""
-    return f"task_{task_id}_{(enqueued_at - _EPOCH) // timedelta(milliseconds=1)}"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -57,18 +46,8 @@ class TaskFields:
         Unlike the id, it stays the same when a dead task is restarted or forwarded. A restart with
         a different payload gets a new key. The key has nothing to do with the `Idempotency-Key`
         header that a producer sends to Spool.
-
-        If the server is too old to send a key, the library derives one and logs a warning once.
-        A derived key stays the same through retries, but not through a restart or a forward.
         """
-        if (sent := self._fields.find("idempotencyKey", str)) is not None:
-            return sent
-        if _missing_key_warning.acquire(blocking=False):
-            logger.warning(
-                "Spool has sent a task without an idempotency key, so the key is derived from its "
-                "id and changes when the task is restarted or forwarded. Upgrade Spool."
-            )
-        return derived_idempotency_key(self.id, self.enqueued_at)
+        return self._fields.get("idempotencyKey", str)
 
     @property
     def queue(self) -> str:

@@ -164,7 +164,13 @@ class Attempt(AttemptState):
         item = present(followUps=self._follow_ups or None)
         try:
             if result is not None:
-                item["result"] = encode_checked(self._codec, "result", result, _checks.RESULT_BYTES)
+                item["result"] = encode_checked(
+                    self._codec,
+                    "result",
+                    result,
+                    _checks.RESULT_BYTES,
+                    self.route.result_annotation,
+                )
         except Exception as error:
             # The work is done, and a failure would repeat it.
             self._warn_if_lazy(result)

@@ -44,11 +44,11 @@ class Claims:
         self._jobs = jobs
         self._outages = outages
         self._on_lease = on_lease
-        self._fallback_timeout = self._latest_timeout = settings.keepalive_timeout or 30
+        self._requested_timeout = self._latest_timeout = settings.keepalive_timeout or 30
         self.worker_id = settings.worker_id or worker_ids.take(settings.queue)
         self._options = present(
             workerId=self.worker_id,
-            keepaliveTimeoutMs=round(self._fallback_timeout * 1000),
+            keepaliveTimeoutMs=round(self._requested_timeout * 1000),
             types=settings.routes.types(),
         )
         self._occupied: set[Lease] = set()
@@ -152,8 +152,7 @@ class Claims:
 
         def read_all(response: Fields) -> tuple[T, list[Lease]]:
             return read(response), [
-                Lease(task, response, sent_at, self._fallback_timeout)
-                for task in response.children("tasks")
+                Lease(task, response, sent_at) for task in response.children("tasks")
             ]
 
         self._asked += count
@@ -179,7 +178,7 @@ class Claims:
 
     def _give_back(self, call: Call[T]) -> None:
         """Repeats a release or a cancel until the response is Spool's, and not a gateway's."""
-        lease_seconds = max(self._fallback_timeout, self._latest_timeout)
+        lease_seconds = max(self._requested_timeout, self._latest_timeout)
         # Only the first calls of an outage can have leased tasks, and the others must not pile up.
         is_patient = len(self._giving_back) < _MAX_PATIENT_CALLS
         seconds = lease_seconds + MAX_OUTAGE_SECONDS if is_patient else min(lease_seconds, 120)

@@ -4,8 +4,7 @@ from contextlib import suppress
 from types import UnionType
 from typing import Annotated, Union, cast, get_args, get_origin
 
-from .._codec import Codec, is_first_warning, warn_of_skipped
-from .._convert import name_of, without_paired
+from .._codec import Codec
 
 
 class CustomCodec:
@@ -22,14 +21,6 @@ class CustomCodec:
     def decode(self, text: str, annotation: object, /) -> object:
         if annotation is not self._constrained:
             return self._codec.decode(text, annotation)
-        expect_serialized = getattr(self._codec, "expect_serialized", None)
-        if not expect_serialized:
-            annotation = without_paired(annotation)
-        if expect_serialized is None and annotation is not self._constrained:
-            if is_first_warning("skipped", self._constrained):
-                warn_of_skipped(f"The codec for {name_of(self._plain)}", self._constrained)
-            # A JsonCodec behind the user's codec must not repeat the warning.
-            is_first_warning("skipped", annotation)
         try:
             value = self._codec.decode(text, annotation)
         except Exception:

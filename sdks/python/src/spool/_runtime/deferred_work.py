@@ -10,7 +10,7 @@ from enum import Enum
 from functools import partial
 from types import AsyncGeneratorType, CodeType, CoroutineType, GeneratorType
 
-from .. import _pydantic
+from .._core_schema import is_model
 from .cancellation import Cancellation
 
 _LAZY = (Iterable, AsyncIterable, Awaitable, Future)
@@ -180,4 +180,4 @@ def lazy_class_in(result: object, depth: int = 0) -> type | None:
 
 
 def _is_data(value: object) -> bool:
-    return isinstance(value, _DATA) or _pydantic.is_model(type(value))
+    return isinstance(value, _DATA) or is_model(type(value))

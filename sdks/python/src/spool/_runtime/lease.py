@@ -12,9 +12,7 @@ _STUCK_SECONDS = 3
 
 
 class Lease:
-    def __init__(
-        self, task: Fields, response: Fields, sent_at: float, fallback_timeout: float
-    ) -> None:
+    def __init__(self, task: Fields, response: Fields, sent_at: float) -> None:
         self.task = task
         self.id = task.get("id", str)
         self.token = task.get("leaseToken", str)
@@ -24,10 +22,8 @@ class Lease:
         self.limit_key = task.find("limitKey", str)
         self.requested_at = sent_at
         self.arrived_at = monotonic()
-        self.timeout = response.seconds(
-            "keepaliveTimeoutMs", task.seconds("keepaliveTimeoutMs", fallback_timeout)
-        )
-        self.end = sent_at + response.seconds("leaseMs", 0)
+        self.timeout = response.get("keepaliveTimeoutMs", int) / 1000
+        self.end = sent_at + response.get("leaseMs", int) / 1000
         self._max_end = sent_at + response.seconds("maxLeaseMs", math.inf)
         """How far the queue's maxRunMs lets the lease go, which can change while the task runs."""
         self._plan_keepalive(
@@ -69,10 +65,8 @@ class Lease:
         self.renewals += 1
         if sent_at >= self._confirmed_at:
             self._confirmed_at = sent_at
-            # An older service sends no leaseMs.
-            if "leaseMs" in result:
-                left = result.seconds("leaseMs", 0)
-                self._max_end = sent_at + left if left < self.timeout else math.inf
+            left = result.seconds("leaseMs", 0)
+            self._max_end = sent_at + left if left < self.timeout else math.inf
         self.end = min(self._confirmed_at + self.timeout, self._max_end)
         self._plan_keepalive(self._confirmed_at + self.timeout / 3)
 
@@ -114,7 +108,4 @@ class Lease:
     def _time_to_live(self, response: Fields) -> float:
         if "expiresAt" not in self.task:
             return math.inf
-        expiry = self.task.time("expiresAt")
-        if "receivedAt" in response:
-            return (expiry - response.time("receivedAt")).total_seconds()
-        return (expiry - self.task.time("leaseExpiresAt")).total_seconds() + self.timeout
+        return (self.task.time("expiresAt") - response.time("receivedAt")).total_seconds()

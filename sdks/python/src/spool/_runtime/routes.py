@@ -6,9 +6,9 @@ from functools import cached_property, partial
 from types import SimpleNamespace
 from typing import cast, get_args, get_origin, get_type_hints
 
-from .. import _annotations, _checks, _constraints
-from .._codec import Codec, JsonCodec, warn_of_skipped
-from .._convert import check_readable, has_paired, underlying
+from .. import _annotations, _checks
+from .._codec import Codec, JsonCodec
+from .._reading import check_readable
 from .._task import Task, TaskView
 from .._types import T
 from .background import logger
@@ -54,8 +54,19 @@ class Route:
                 raise
         return self.payload_type
 
+    @cached_property
+    def result_annotation(self) -> object:
+        """Unlike the class of the payload, that of the result need not exist at run time."""
+        try:
+            annotation = _annotations.signature(self.handler).return_annotation
+            if annotation is inspect.Signature.empty:
+                return object
+            return self._resolve("return", annotation, include_extras=True)
+        except Exception:
+            return object
+
     def codec_for_payload(self, codec: Codec) -> Codec:
-        if self._plain_annotation == self.annotation or type(codec).decode is JsonCodec.decode:
+        if type(codec).decode is JsonCodec.decode or self._plain_annotation == self.annotation:
             return codec
         return CustomCodec(codec, self.annotation, self._plain_annotation)
 
@@ -66,27 +77,16 @@ class Route:
     def _constrained(self) -> object:
         """None without constraints, because a user's codec may not expect `Annotated`."""
         annotation = self._annotated(include_extras=True)
-        return annotation if _constraints.occur_in(annotation) or has_paired(annotation) else None
+        return annotation if _annotations.has_constraints(annotation) else None
 
     def _annotated(self, include_extras: bool = False) -> object:
         first = next(iter(_annotations.signature(self.handler).parameters.values()), None)
         if first is None or first.annotation is first.empty:
             return object
-        function = inspect.unwrap(
-            self.handler.func if isinstance(self.handler, partial) else self.handler
-        )
-        names = getattr(
-            function if inspect.isroutine(function) else function.__call__, "__globals__", {}
-        )
-        annotation = self._read_deferred().get(first.name, first.annotation)
         try:
-            # Only this annotation, because the others need not exist at run time.
-            hint = get_type_hints(
-                SimpleNamespace(__annotations__={"task": annotation}),
-                names,
-                include_extras=include_extras,
-            )["task"]
-            hint = underlying(hint)
+            hint = _annotations.underlying(
+                self._resolve(first.name, first.annotation, include_extras)
+            )
         except NameError as error:
             raise TypeError(
                 f"Cannot read the annotation of the handler {self._name}: {error}. "
@@ -98,6 +98,17 @@ class Route:
                 "and read task.payload."
             )
         return next(iter(get_args(hint)), object)
+
+    def _resolve(self, name: str, annotation: object, include_extras: bool) -> object:
+        """Resolves only this annotation, because the others need not exist at run time."""
+        function = inspect.unwrap(
+            self.handler.func if isinstance(self.handler, partial) else self.handler
+        )
+        names = getattr(
+            function if inspect.isroutine(function) else function.__call__, "__globals__", {}
+        )
+        one = SimpleNamespace(__annotations__={name: self._read_deferred().get(name, annotation)})
+        return get_type_hints(one, names, include_extras=include_extras)[name]
 
     def is_first_lazy_result(self, kind: str | None) -> bool:
         """True once for each type, even if several threads ask at the same time."""
@@ -116,8 +127,6 @@ class Route:
         """Only logs a payload that cannot be read, because the other handlers can work."""
         self.check_middleware()
         annotation = self.annotation
-        if getattr(codec, "expect_serialized", None) is None:
-            warn_of_skipped(f"The handler {self._name}", annotation)
         try:
             # Another codec may know more classes.
             if type(codec).decode is JsonCodec.decode:

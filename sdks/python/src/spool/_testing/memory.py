@@ -9,7 +9,6 @@ from .. import _checks
 from .._errors import SpoolError
 from .._json import Fields, parse, write
 from .._runtime.attempt_state import AttemptState
-from .._task_fields import derived_idempotency_key
 
 _STATES = ("ENQUEUED", "IN_PROGRESS", "COMPLETED", "DEAD", "RESTARTED", "FORWARDED", "CANCELLED")
 
@@ -110,7 +109,7 @@ class Memory:
             "maxAttempts": self.max_attempts.get(task.get("queue", str, queue), 5),
             "scheduledAt": due.isoformat(),
             # A restart brings the key of the dead task.
-            "idempotencyKey": derived_idempotency_key(task_id, now),
+            "idempotencyKey": f"task_{task_id}_{int(now.timestamp() * 1000)}",
             **task.members,
             "id": task_id,
             "enqueuedAt": now.isoformat(),
