@@ -35,6 +35,7 @@ const pins = {
   Deno: series(pinned('.ci/run', /^deno=(.*)/gm)),
   NestJS: series(pinned('apps/api/package.json', /"@nestjs\/core": (.*)/g)),
   Python: series(pinned('.ci/run', /^supported_pythons=(.*)/gm)),
+  pydantic: series(pinned('sdks/python/requirements-dev.txt', /^pydantic==([^;\n]*)/gm)),
   Django: series(pinned('sdks/python/requirements-dev.txt', /^Django==([^;\n]*)/gm)),
   FastAPI: series(pinned('sdks/python/requirements-dev.txt', /^fastapi==([^;\n]*)/gm)),
   Java: series(
@@ -63,6 +64,7 @@ describe('The table of supported versions', () => {
   it.each([
     ['Node', series(pinned('package.json', /"node": "\^([\d.]+)/g))],
     ['Python', pinned('sdks/python/pyproject.toml', /^requires-python = (.*)/gm)],
+    ['pydantic', pinned('sdks/python/pyproject.toml', /"pydantic>=([\d.]+)/g)],
     ['Java', pinned('sdks/java/pom.xml', /<maven\.compiler\.release>(\d+)/g)],
   ])('promises the oldest %s that the package allows, which CI runs', (program, [oldest]) => {
     expect(/^[\d.]+/.exec(rows.get(program).supported)[0]).toBe(oldest);

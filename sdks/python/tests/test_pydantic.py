@@ -94,7 +94,6 @@ def draw_type(draw, depth):
         [
             (list[item], lambda: [value(), value()]),
             (Sequence[item], lambda: [value()]),
-            (deque[item], lambda: deque([value()])),
             (tuple[item, ...], lambda: (value(), value())),
             (tuple[str, item], lambda: ("a", value())),
             (dict[int, item], lambda: {7: value()}),
@@ -172,6 +171,10 @@ class Loose(BaseModel):
     job: Job | dict[str, Any]
 
 
+class Queued(BaseModel):
+    prices: deque[Decimal]
+
+
 class Tree(BaseModel):
     next_one: "Tree | Job | None" = Field(serialization_alias="next")
 
@@ -209,6 +212,9 @@ for _ in range(60):
     [
         (JOB, Job),
         (JOB, Other | Job),
+        (deque([JOB]), deque[Job]),
+        (Queued(prices=[PRICE]), Queued),
+        (Other(), Other | dict[str, Any]),
         (JOB, int | Other | Job),
         (Swapped(a=1, b=2), Swapped),
         (Ends(all=[PRICE, 0, Decimal("1.10")]), Ends),

@@ -67,6 +67,8 @@ class Invoice(pydantic.BaseModel, strict=True):
         (NOON.replace(tzinfo=None), datetime | None, '"2030-01-01T12:00:00"'),
         (b"abc", bytes, '"abc"'),
         (UUID(int=0), UUID, '"00000000-0000-0000-0000-000000000000"'),
+        (Line(1), Line | dict[str, int], '{"id":1}'),
+        ({"id": 1}, dict[str, int] | Line, '{"id":1}'),
         ([1], Iterable[int], "[1]"),
         ({None: 1}, dict[int | None, int], '{"null":1}'),
         ("1", Decimal | str, '"1"'),

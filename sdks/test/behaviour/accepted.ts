@@ -77,6 +77,25 @@ export const accepted: Record<string, readonly Entry[]> = {
     },
     { changelog: storesValues, outcomes: { 'futures-in-list': 'COMPLETED [7,7], work 2' } },
   ],
+  'payloads in python': [
+    {
+      changelog: 'Python applies every serializer and validator of a payload or a result',
+      outcomes: {
+        base64: `stores "QWRh", COMPLETED "'Ada'"`,
+        euros: `stores {"amount":2000}, COMPLETED "Charge(amount=Decimal('20'))"`,
+        'euros-beside-named-tuple': `stores {"amount":2000,"to":[1,2]}, COMPLETED "Ride(amount=Decimal('20'), to=Point(x=1, y=2))"`,
+        'euros-sent-as-cents': `stores {"amount":2000}, COMPLETED "Charge(amount=Decimal('20'))"`,
+      },
+    },
+    {
+      changelog: "Pydantic's conversions apply to Python's dataclasses and plain values",
+      outcomes: {
+        datetime:
+          'stores "2020-01-02T00:00:00+00:00", COMPLETED "datetime.datetime(2020, 1, 2, 0, 0, tzinfo=TzInfo(0))"',
+        'text-for-number': 'stores {"id":"7"}, COMPLETED "Order(id=7, total=None)"',
+      },
+    },
+  ],
   'errors in node': [
     {
       changelog: storesLess,

@@ -10,7 +10,7 @@ from datetime import datetime
 from decimal import Decimal
 from enum import Enum
 from functools import partial
-from types import MappingProxyType
+from operator import itemgetter
 from typing import Any, cast
 
 from pydantic_core import CoreSchema, SchemaValidator, ValidationError
@@ -108,6 +108,8 @@ def _adapt(original: Schema, in_field: bool, in_union: bool) -> Schema:
         # The schemas that several places share are mostly those of fields.
         shared = cast(list[Schema], original["definitions"])
         schema["definitions"] = [_adapt(each, in_field=True, in_union=False) for each in shared]
+    if kind == "union" and (first := next(children(original)))["type"] == "dict":
+        cast(list[Schema], schema["choices"])[0] = _adapt(first, in_field, in_union=False)
     if "keys_schema" in schema:
         schema["keys_schema"] = _lax(child(schema, "keys_schema"))
     if kind in _NOT_IN_JSON:
@@ -132,8 +134,7 @@ def _adapt(original: Schema, in_field: bool, in_union: bool) -> Schema:
     elif kind == "is-instance":
         return _subclass_of_scalar(schema)
     elif kind == "dict" and in_union:
-        # A dict would be an exact match, and so beat a class that comes first in the union.
-        return _before(lambda each: MappingProxyType(each) if type(each) is dict else each, schema)
+        return _inexact(schema)
     elif kind in _FROM_STRING and in_union:
         return _before(partial(_parsed, SchemaValidator(cast(CoreSchema, original))), schema)
     elif kind == "generator":
@@ -172,6 +173,16 @@ def _before(function: Callable[[object], object], schema: Schema) -> Schema:
     inner = {name: each for name, each in schema.items() if name != "ref"}
     call = {"type": "no-info", "function": function}
     return {"type": "function-before", "function": call, "schema": inner} | ref_of(schema)
+
+
+def _inexact(schema: Schema) -> Schema:
+    """A dict would match exactly, and so beat a class before it. A list for a tuple does not."""
+    inner = {name: each for name, each in schema.items() if name != "ref"}
+    boxed = _before(
+        lambda value: [value], {"type": "tuple", "items_schema": [inner], "strict": False}
+    )
+    call = {"type": "no-info", "function": itemgetter(0)}
+    return {"type": "function-after", "function": call, "schema": boxed} | ref_of(schema)
 
 
 def _stands_for(schema: Schema, kind: str) -> bool:
