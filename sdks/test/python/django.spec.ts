@@ -11,7 +11,7 @@ import { shopKinds, startShopServer } from '@spool/test-bed/support/shop-server.
 import { forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { buildTimeoutMs, run } from '../java/maven.js';
 import { setUpProcesses } from '../java/processes.js';
-import { unpack } from '../support/releases.js';
+import { lastRelease, unpack } from '../support/releases.js';
 import { specification } from './guide.js';
 import { inVenv, pythonEnvironment, pythonRoot } from './venv.js';
 
@@ -84,12 +84,12 @@ DATABASES = {"default": ${JSON.stringify(shop)}}
 
   it('passes its tests', () => expectTestsToPass(spool, project()));
 
-  it('adopts the table of 0.4.0, and runs its task with the commands of the guide', async () => {
-    const released = await unpack('0.4.0', 'python', `${folder()}/release`);
+  it('adopts a table that the last release has created without the app, and runs its task with the commands of the guide', async () => {
+    const released = await unpack(lastRelease.name, 'python', `${folder()}/release`);
     const write = `import spool
 from django.db import connection, transaction
 from spool.outbox.django import *
-assert not hasattr(spool, "TaskDefinition")
+assert spool.__file__.startswith("${released}")
 with connection.schema_editor(atomic=False) as editor:
     CreateOutboxTable().database_forwards("shop", editor, None, None)
 with transaction.atomic():
