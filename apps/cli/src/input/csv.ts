@@ -31,11 +31,12 @@ const optionsOf = ({ delimiter, isSpaced }: CsvFormat): Options => ({
 
 /** Numbers the rows. The parser's own count takes a CR LF within quotes for two lines. */
 class Lines {
-  next = 1;
+  constructor(public next = 1) {}
 
   rowOf(cells: readonly string[]): CsvRow {
     const line = this.next;
-    this.next += cells.join().split(lineEnd).length;
+    this.next += 1;
+    for (const cell of cells) if (lineEnd.test(cell)) this.next += cell.split(lineEnd).length - 1;
     return { line, cells };
   }
 }
@@ -47,23 +48,26 @@ export const completeRowsOf = (start: string, format: CsvFormat): CsvRow[] => {
   return parse(start.slice(0, end), optionsOf(format)).map((cells) => lines.rowOf(cells));
 };
 
-/** Reads rows as their text arrives. Stop at the first issue. */
+/** Reads rows as their text arrives. `firstLine` must begin in the first text. Stop at the first issue. */
 export async function* readRows(
   texts: AsyncIterable<string>,
   format: CsvFormat,
-  maxRowBytes: number,
+  { firstLine, maxRowBytes }: { readonly firstLine: number; readonly maxRowBytes: number },
 ): AsyncGenerator<CsvRow | CsvIssue> {
   const parser = new Parser({ ...optionsOf(format), max_record_size: maxRowBytes });
   // As an error of the stream, it would discard the rows before it.
   parser.on('skip', (error: CsvError) => parser.push(error));
-  const lines = new Lines();
+  const lines = new Lines(firstLine);
   const rowOf = (record: string[] | CsvError): CsvRow | CsvIssue =>
     record instanceof CsvError
       ? { line: lines.next, issue: record.code === 'CSV_MAX_RECORD_SIZE' ? 'too long' : 'open quote' }
       : lines.rowOf(record);
+  // The parser builds an error for each row that is not as wide as its first one, so a title would slow it tenfold.
+  let title: RegExp | null = new RegExp(`^(?:[^\\r\\n]*(?:${lineEnd.source})){${firstLine - 1}}`);
   // A pipeline would read ahead, and a silent pipe would then delay the end of the command.
   for await (const text of texts) {
-    parser.write(text);
+    parser.write(title === null ? text : text.replace(title, ''));
+    title = null;
     while (parser.readableLength > 0) yield rowOf(parser.read() as string[] | CsvError);
   }
   for await (const record of parser.end() as AsyncIterable<string[] | CsvError>) yield rowOf(record);

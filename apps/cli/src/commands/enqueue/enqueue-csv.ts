@@ -144,5 +144,7 @@ export const readTasks = (source: AsyncIterable<Uint8Array>, warn: Warn): AsyncG
       const columns = columnsOf(header, warn);
       return (row: CsvRow) => itemOf(row, columns);
     };
-    return (texts) => readTable(texts, { delimiter, isSpaced: true, isHeader, readerOf, isExport });
+    const format = { delimiter, isSpaced: true };
+    const headerLine = completeRowsOf(start, format).find(isHeader)?.line ?? 1;
+    return (texts) => readTable(texts, { ...format, headerLine, isHeader, readerOf, isExport });
   });

@@ -32,6 +32,12 @@ describe('The rows of CSV as payloads', () => {
     expect(await read('a,b\r x ,5" disk\n')).toEqual([{ payload: { a: ' x ', b: '5" disk' } }]);
   });
 
+  it('keep their line numbers below a title', async () => {
+    expect(await read('"Orders\r\nof May"\r\n\r\na,b\r\n1\r\n', 'a')).toEqual([
+      expect.stringContaining('5: The row has fewer cells'),
+    ]);
+  });
+
   it('have no thread without a column or a value for it', async () => {
     expect(await read('name\nAnn\na;b\n')).toEqual([
       { payload: { name: 'Ann' } },

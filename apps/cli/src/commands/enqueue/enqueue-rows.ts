@@ -138,7 +138,8 @@ export const readRowsAsPayloads = (
       readTable(texts, {
         delimiter,
         isSpaced: hasSpaces(header?.cells),
-        isHeader: ({ line }) => line >= first,
+        headerLine: first,
+        isHeader: () => true,
         readerOf: (row) => readerOf(row, threadColumn, remarks),
       });
   });

@@ -53,6 +53,7 @@ const csvIssues = {
 
 /** A CSV file with a header. */
 export interface Table extends CsvFormat {
+  readonly headerLine: number;
   readonly isHeader: (row: CsvRow) => boolean;
   /** Makes the reader of the rows below a header. Throws an InputError for an invalid header. */
   readonly readerOf: (header: CsvRow) => (row: CsvRow) => InputItem;
@@ -83,12 +84,15 @@ const findPaddedQuotes = (row: CsvRow): InputItem | null =>
 /** Reads the rows below the header. Files that were joined have a header each. */
 export async function* readTable(
   texts: AsyncIterable<string>,
-  { isHeader, readerOf, isExport, ...format }: Table,
+  { headerLine, isHeader, readerOf, isExport, ...format }: Table,
 ): AsyncGenerator<InputItem> {
   let header: { readonly row: CsvRow; readonly text: string; read(row: CsvRow): InputItem } | undefined;
   let summaries: SummaryRows | undefined;
   try {
-    for await (const row of readRows(texts, format, maxItemCharacters)) {
+    for await (const row of readRows(texts, format, {
+      firstLine: headerLine,
+      maxRowBytes: maxItemCharacters,
+    })) {
       if ('issue' in row) throw new InputError(row.line, csvIssues[row.issue]);
       if (isBlank(row)) continue;
       if (isHeader(row) && (header === undefined || textOf(row) === header.text)) {
