@@ -50,7 +50,7 @@ describe('The guide to Python', () => {
   it('has programs that run with only the wheel installed', async () => {
     const program = [
       ...['__main__', 'enqueue_join', 'def buy', 'def pack', 'def label'].map(shown),
-      ...['def remind', 'paid.add', 'client.declare'].map(shown),
+      ...['def remind', 'paid.add', 'client.declare(declarations)'].map(shown),
       `import asyncio, importlib.resources, spool.outbox
 assert "/.venv/" in spool.__file__
 assert importlib.resources.files("spool").joinpath("py.typed").is_file()
