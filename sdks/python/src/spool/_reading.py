@@ -6,19 +6,31 @@ that accepts the forms which values have in JSON.
 
 import re
 from collections.abc import Callable
-from datetime import datetime
+from datetime import date, datetime, time
 from decimal import Decimal
 from enum import Enum
 from functools import partial
 from operator import itemgetter
-from typing import Any, cast
+from typing import Any, NamedTuple, cast
 
 from pydantic_core import CoreSchema, SchemaValidator, ValidationError
 
 from . import _json
 from ._annotations import inherited_fields, name_of
-from ._core_schema import Schema, child, children, per_annotation, ref_of, schema_of, with_children
-from ._json import with_floats
+from ._core_schema import (
+    Schema,
+    child,
+    children,
+    fields_of,
+    is_model,
+    paths_of,
+    per_annotation,
+    ref_of,
+    schema_of,
+    with_children,
+)
+from ._json import portable_time, with_floats
+from ._numbers import Position, with_decimals
 from ._writing import to_json
 
 _RECORDS = ("model-fields", "typed-dict", "dataclass-args")
@@ -26,15 +38,27 @@ _SEES_INPUT = ("function-before", "function-wrap", "function-plain")
 _FROM_STRING = ("uuid", "date", "time", "datetime", "timedelta")
 # JSON has no instances of these, so pydantic's strict mode for Python would refuse every value.
 _NOT_IN_JSON = (
-    *_FROM_STRING,
-    *("model", "model-fields", "dataclass", "enum", "decimal", "float", "bytes", "complex"),
+    *("model", "model-fields", "dataclass", "enum", "decimal", "bytes", "complex"),
     *("tuple", "set", "frozenset", "deque", "dict", "ordered-dict", "counter", "frozendict"),
     *("fraction", "url", "multi-host-url", "lax-or-strict"),
 )
 _OFFSET_WITH_SECONDS = re.compile(r"[+-]\d\d:\d\d:\d\d$")
+_TIMES: dict[object, type[date | time]] = {"date": date, "time": time, "datetime": datetime}
 _SCALARS = {int: "int", float: "float", str: "str", Decimal: "decimal"}
 # Python's own limit for reading an int. Expanding 1e999999999 would hold the GIL for minutes.
 _MAX_DIGITS = 4_300
+
+
+class _Context(NamedTuple):
+    """What surrounds a schema."""
+
+    definitions: dict[object, Schema]
+    has_union: bool
+    in_field: bool = False
+    in_union: bool = False
+    in_model: bool = False
+    in_validator: bool = False
+    is_strict: bool = False
 
 
 def read(parsed: object, annotation: object) -> object:
@@ -83,60 +107,89 @@ def _exact(text: str) -> float | Decimal:
         return number
     if abs((decimal := Decimal(text)).adjusted()) > _MAX_DIGITS:
         raise OverflowError
-    return decimal
+    return number if str(Decimal(repr(number))) == str(decimal) else decimal
 
 
 @per_annotation
 def _validator(annotation: object) -> SchemaValidator:
-    schema = _adapt(schema_of(annotation), in_field=False, in_union=False)
+    original = _with_extras(schema_of(annotation))
+    shared = cast(list[Schema], original.get("definitions", []))
+    context = _Context({each["ref"]: each for each in shared}, _contains(original, "union"))
+    schema = _adapt(original, context)
     # A model's own validator would ignore the changes.
     return SchemaValidator(cast(CoreSchema, schema), _use_prebuilt=False)
 
 
-def _adapt(original: Schema, in_field: bool, in_union: bool) -> Schema:
+def _with_extras(original: Schema, behavior: object = None) -> Schema:
+    """Makes the extra fields that a class allows fields of the type Any."""
+    if "config" in original:
+        behavior = child(original, "config").get("extra_fields_behavior")
+    schema = with_children(original, partial(_with_extras, behavior=behavior))
+    if schema["type"] in _RECORDS and schema.get("extra_behavior", behavior) == "allow":
+        schema.setdefault("extras_schema", {"type": "any"})
+    return schema
+
+
+def _adapt(original: Schema, context: _Context) -> Schema:
     kind = original["type"]
     if kind == "json-or-python":
-        chosen = child(original, "json_schema") | ref_of(original)
-        return _adapt(chosen, in_field, in_union)
-    adapt = partial(
-        _adapt,
-        in_field=in_field or kind in _RECORDS,
-        in_union=kind == "union" or (in_union and kind not in _RECORDS),
+        return _adapt(child(original, "json_schema") | ref_of(original), context)
+    if "config" in original:
+        context = context._replace(is_strict=bool(child(original, "config").get("strict")))
+    is_strict = original.get("strict", context.is_strict)
+    sees_input = kind in _SEES_INPUT or bool(original.get("custom_init"))
+    inside = context._replace(
+        in_field=context.in_field or kind in _RECORDS,
+        in_union=kind == "union" or (context.in_union and kind not in _RECORDS),
+        in_model=context.in_model or is_model(original.get("cls")),
+        # A validator gets what the one around it returns, unless a union is between them.
+        in_validator=sees_input or (context.in_validator and "choices" not in original),
     )
-    schema = with_children(original, adapt)
+    schema = with_children(original, partial(_adapt, context=inside))
     if kind == "definitions":
         # The schemas that several places share are mostly those of fields.
-        shared = cast(list[Schema], original["definitions"])
-        schema["definitions"] = [_adapt(each, in_field=True, in_union=False) for each in shared]
-    if kind == "union" and (first := next(children(original)))["type"] == "dict":
-        cast(list[Schema], schema["choices"])[0] = _adapt(first, in_field, in_union=False)
+        in_field = context._replace(in_field=True)
+        schema["definitions"] = [_adapt(each, in_field) for each in context.definitions.values()]
+    if kind == "union":
+        choices = cast(list[object], schema["choices"])
+        if (first := next(children(original)))["type"] == "dict":
+            choices[0] = _adapt(first, inside._replace(in_union=False))
+        if not context.in_model and schema.get("mode") != "left_to_right":
+            # A string stays a string, even if it looks like a time.
+            choices.sort(key=lambda each: not (isinstance(each, dict) and each["type"] == "str"))
     if "keys_schema" in schema:
         schema["keys_schema"] = _lax(child(schema, "keys_schema"))
     if kind in _NOT_IN_JSON:
         schema["strict"] = False
+    if sees_input and not context.in_validator:
+        return _before(Position([original], context.definitions).for_validator, schema)
     if kind in _RECORDS:
         _accept_written_names(schema)
     elif kind == "dataclass":
         return _with_inherited(schema, inherited_fields(cast(type, schema["cls"])))
     elif kind == "tagged-union":
-        choices = cast(dict[object, object], schema["choices"])
-        choices |= {tag.value: each for tag, each in choices.items() if isinstance(tag, Enum)}
+        tags = cast(dict[object, object], schema["choices"])
+        tags |= {tag.value: each for tag, each in tags.items() if isinstance(tag, Enum)}
     elif kind == "any":
         # SkipValidation leaves the annotation only in the serializer.
-        is_exact = not in_field or _stands_for(child(original, "serialization"), "decimal")
-        return _before(_with_decimals if is_exact else with_floats, schema)
+        convert = Position([original], context.definitions).for_validator
+        return _before(convert if context.in_field else with_decimals, schema)
     elif kind in ("enum", "literal"):
         return _before(_member_finder(schema), schema)
-    elif kind in ("union", *_SEES_INPUT) and _stands_for(original, "decimal"):
-        return _before(_as_decimal, schema)
-    elif kind in _SEES_INPUT and _stands_for(original, "float"):
-        return _before(with_floats, schema)
+    elif kind == "union" and _contains(original, "decimal", "definition-ref"):
+        return _before(Position([original], context.definitions).for_union, schema)
+    elif kind == "float" and context.has_union and not is_strict:
+        return _before(_as_last_resort, schema)
     elif kind == "is-instance":
         return _subclass_of_scalar(schema)
-    elif kind == "dict" and in_union:
+    elif kind == "dict" and context.in_union:
         return _inexact(schema)
-    elif kind in _FROM_STRING and in_union:
-        return _before(partial(_parsed, SchemaValidator(cast(CoreSchema, original))), schema)
+    elif kind in _TIMES and not context.in_model:
+        return _before(partial(_from_iso, _TIMES[kind]), schema)
+    elif (kind in _FROM_STRING and (context.in_union or is_strict)) or (
+        kind == "decimal" and context.has_union
+    ):
+        return _before(partial(_parsed, SchemaValidator(cast(CoreSchema, {"type": kind}))), schema)
     elif kind == "generator":
         # Pydantic would check the items of an Iterable only while the handler runs.
         return schema | {"type": "list"}
@@ -151,7 +204,7 @@ def _lax(schema: Schema) -> Schema:
     """The key of a JSON object is always a string."""
     if schema["type"] == "nullable":
         return _before(lambda key: None if key == "null" else key, with_children(schema, _lax))
-    lax = {"strict": False} if schema["type"] in ("int", "bool") else {}
+    lax = {"strict": False} if schema["type"] in ("int", "float", "bool") else {}
     return with_children(schema, _lax) | lax
 
 
@@ -185,26 +238,20 @@ def _inexact(schema: Schema) -> Schema:
     return {"type": "function-after", "function": call, "schema": boxed} | ref_of(schema)
 
 
-def _stands_for(schema: Schema, kind: str) -> bool:
-    """Under a PlainValidator, only the serializer knows the annotation."""
-    is_wrapper = str(schema.get("type")).startswith(("function-", "nullable", "union", "default"))
-    return schema.get("type") == kind or (
-        is_wrapper and any(_stands_for(each, kind) for each in children(schema))
-    )
+def _contains(schema: Schema, *kinds: str) -> bool:
+    return schema["type"] in kinds or any(_contains(each, *kinds) for each in children(schema))
 
 
 def _accept_written_names(record: Schema) -> None:
     """Pydantic itself cannot read a field whose two aliases differ from what it has written."""
-    fields = record["fields"]
-    if not isinstance(fields, dict):
-        fields = {each["name"]: each for each in cast(list[Schema], fields)}
+    fields = fields_of(record)
     written = {name: field.get("serialization_alias", name) for name, field in fields.items()}
     for name, field in fields.items():
-        alias = field.get("validation_alias", name)
-        given = cast(list[object], alias if isinstance(alias, list) else [alias])
-        paths = cast(list[list[object]], given if isinstance(given[0], list) else [given])
+        paths = paths_of(name, field)
         # A dataclass or a TypedDict is written with its plain names, unless it has a serializer.
-        paths = [*paths, [written[name]], *([] if record["type"] == "model-fields" else [[name]])]
+        paths = [*paths, [written[name]]]
+        if record["type"] != "model-fields":
+            paths.append([name])
         others = set(written.values()) - {written[name]}
         if any(path != [name] for path in paths):
             field["validation_alias"] = sorted(paths, key=lambda path: path[0] in others)
@@ -239,18 +286,21 @@ def _subclass_of_scalar(schema: Schema) -> Schema:
     return schema
 
 
-def _as_decimal(value: object) -> object:
-    return Decimal(repr(value)) if type(value) is float else value
+def _as_last_resort(value: object) -> object:
+    """A union ranks a float lower if it comes from a string, so a member that is exact wins."""
+    return str(value) if type(value) is Decimal and with_floats(value) is value else value
 
 
-def _with_decimals(value: object) -> object:
-    if type(value) is dict:
-        return {key: _with_decimals(item) for key, item in value.items()}
-    return [_with_decimals(item) for item in value] if type(value) is list else _as_decimal(value)
+def _from_iso(kind: type[date | time], value: object) -> object:
+    """Python reads more of ISO 8601 than pydantic, which takes 20240101 for a Unix time."""
+    try:
+        return kind.fromisoformat(portable_time(value)) if isinstance(value, str) else value
+    except ValueError:
+        return value
 
 
 def _parsed(validator: SchemaValidator, value: object) -> object:
-    """Makes the string of a date an exact match in `date | str`, as it is in pydantic's JSON."""
+    """Makes the string of a date fit a strict field and `date | str`, as in pydantic's JSON."""
     if isinstance(value, str):
         try:
             return validator.validate_json(_json.write(_with_one_sign(value)), strict=True)
