@@ -142,7 +142,7 @@ describe('The search of dead tasks', () => {
     await expectValue(page.getByLabel('Only the first'), '3');
   });
 
-  it('keeps the exact values of an address of 0.4.0', async () => {
+  it('keeps the exact values of an address', async () => {
     const queue = await calls.makeQueue();
     await makeDead(calls, queue, [{ threadId: 'a *' }, { threadId: 'a b' }], {
       error: { type: 'Old', message: 'x' },

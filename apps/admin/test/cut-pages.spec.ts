@@ -37,7 +37,7 @@ it('shows the rates and workers of a queue that is on no first page', async () =
   expect(await activityOf(page, 0)).toBe('0 0 1');
 });
 
-it('shows dashes instead of zeros if a replica refuses the filter, as 0.11.0 does', async () => {
+it('shows dashes instead of zeros if a replica refuses the filter', async () => {
   const page = await openWithCutPages('unknownFilter');
   await page.waitForResponse((response) => response.status() === 400);
   await until('the early queue', async () => (await activityOf(page, 0)) === '0 0 –');

@@ -5,7 +5,6 @@ import { enqueue, takeOne } from '@spool/test-bed/support/picture.js';
 import type { Page } from 'playwright-core';
 import { rowsOf, rowWith, setUpConsole } from './support/console.js';
 import {
-  expectCount,
   expectGone,
   expectNoBarrier,
   expectParameter,
@@ -182,39 +181,5 @@ describe('a console with 450 queues and 250 workers', () => {
   it('keeps the own thread of the last queue apart from the thread of the installation', async () => {
     await expectOnlyOwnTask(await stage.open(`/threads/line?threadId=${threadId}`), first);
     await expectOnlyOwnTask(await stage.open(`/threads/line?threadId=${threadId}&queue=${last}`), last);
-  });
-});
-
-describe('beside a replica of 0.11.0', () => {
-  const openWithoutNewRoutes = async (path: string): Promise<Page> => {
-    await stage.tab.empty();
-    await stage.tab.page.route(/\/v1\/queue-(names|totals)/, async (route) =>
-      route.fulfill({ response: await route.fetch({ url: `${stage.spool.url}/v1/unknown-route` }) }),
-    );
-    return stage.open(path);
-  };
-
-  it('shows dashes for the sums, and still offers the retry', async () => {
-    const page = await openWithoutNewRoutes('/');
-
-    await expectShown(retryNow(page));
-    await expectShown(sidebarCount(page).filter({ hasText: '–' }));
-    expect(await tile(page, 'Dead').textContent()).toBe('–');
-    await expectCount(page.getByRole('alert'), 0);
-  });
-
-  it('takes the whole name of a queue that it cannot list', async () => {
-    const page = await openWithoutNewRoutes('/workers');
-    await expectShown(sidebarCount(page).filter({ hasText: '–' }));
-    await picker(page, 'Queue').click();
-    await expectText(page, 'Some queues may be missing.');
-
-    await chooseByKeys(page, 'Queue', last);
-
-    await expectParameter(page, 'queue', last);
-  });
-
-  it('still keeps the threads apart', async () => {
-    await expectOnlyOwnTask(await openWithoutNewRoutes(`/threads/line?threadId=${threadId}`), first);
   });
 });

@@ -86,17 +86,4 @@ describe('an error group whose tasks may have different reasons', () => {
     await expectShown(page.getByText('403 · Sender is blocked', { exact: true }));
     expect(await page.getByRole('main').innerText()).not.toMatch(/For example|Reasons/);
   });
-
-  it('has the other messages in the preview of a replica of 0.10.0', async () => {
-    const page = await stage.open('/dlq/plan?action=delete&queue=large');
-    await page.route('**/v1/operations*', async (route) => {
-      const response = await route.fetch();
-      const json = JSON.parse(await response.text(), (key, value) =>
-        ['sharedText', 'headlineSample'].includes(key) ? undefined : value,
-      );
-      await route.fulfill({ response, json });
-    });
-    await page.reload();
-    await expectShown(page.getByRole('list', { name: 'Other messages' }));
-  });
 });

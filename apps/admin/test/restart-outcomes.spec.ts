@@ -80,20 +80,4 @@ describe('the tasks of a restart', () => {
     await stage.load(`/operations/${id}`);
     await expectSoundPage(page, 'after it failed again');
   });
-
-  it('do not pass off the first outcome of an older replica as the present one', async () => {
-    const { id } = await restartTooEarly(['old'], 1);
-    const items = (await operations.allTasks(id)).map(
-      ({ current: _current, type: _type, error: _error, ...old }) => old,
-    );
-    await stage.tab.page.route(/\/v1\/operations\/\d+\/tasks/, (route) =>
-      route.fulfill({ json: { items, nextCursor: null } }),
-    );
-    const page = await stage.open(`/operations/${id}`);
-    await expectShown(rowsOf(page, table).getByText('first outcome only'));
-    expect(await exportRows(page)).toMatchObject([
-      { 'Present outcome': 'unknown', 'First outcome': 'failed again' },
-    ]);
-    await expectShown(page.getByText('An older replica listed 1 task'));
-  });
 });

@@ -113,7 +113,7 @@ describe('Threads', () => {
     ['?sort=size', 'account-88', 'Largest'],
     ['?sort=oldest', 'customer-4711', 'All'],
     ['?prefix=tenant', 'tenant-acme', 'All'],
-  ])('opens the address %s of 0.5.0', async (search, first, view) => {
+  ])('opens the address %s', async (search, first, view) => {
     const page = await stage.open(`/threads${search}`);
     await expectShown(page.getByRole('button', { name: view, exact: true, pressed: true }));
     await expectShown(page.getByRole('table', { name: 'Threads' }).getByRole('row').nth(1).getByText(first));

@@ -35,7 +35,7 @@ export const useProblems = (queue?: string) =>
 
 /**
  * Problems that include those of a filter, so the caller still picks its own. The filter is sent only while `all`, the
- * list of all problems, is cut. A replica of 0.11.0 refuses it, and that list then has to do.
+ * list of all problems, is cut. That list stands in until the filtered one has arrived.
  */
 export const useProblemsBeyond = (all: HealthProblems | undefined, filter: HealthProblemQuery) => {
   const isCut = filter.queue === undefined && (all?.more ?? 0) > 0;
@@ -135,7 +135,7 @@ interface BatchedQueue {
   readonly batch: string[];
 }
 
-/** The rates, depths and workers of a queue. What is unknown, as at a replica of 0.11.0, is undefined. */
+/** The rates, depths and workers of a queue. What has not arrived is undefined. */
 export const useQueueActivity = (
   { name, batch }: BatchedQueue,
   { activity, workers }: FirstActivity,

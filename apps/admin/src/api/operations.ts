@@ -145,15 +145,11 @@ export interface RestartResult {
   readonly newId: string | null;
 }
 
-/** A replica of 0.4.0 does not name the other operation, and only its preview tells that there is one. */
-const notRestarted = (
-  ids: readonly string[],
-  { pendingIn, total }: Pick<OperationPreview, 'pendingIn' | 'total'>,
-): Error => {
+const notRestarted = (ids: readonly string[], { pendingIn }: Pick<OperationPreview, 'pendingIn'>): Error => {
   const isOne = ids.length === 1;
-  if (pendingIn === undefined && total === 0)
+  if (pendingIn === undefined)
     return new Error(isOne ? 'The task is no longer dead.' : 'These tasks are no longer dead.');
-  const others = pendingIn?.map(describePending).join(' and in ') ?? 'another operation';
+  const others = pendingIn.map(describePending).join(' and in ');
   return new Error(
     `${isOne ? 'The task waits for its' : 'Those that are still dead wait for their'} turn in ${others}.`,
   );

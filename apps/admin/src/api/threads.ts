@@ -165,17 +165,12 @@ const keptTasksRefreshMs = 15_000;
  * The tasks that are kept of a thread, in any state, newest first. `isOfThread` tells them from the tasks of other
  * threads with the same id.
  */
-export const useKeptTasks = (
-  { threadId, queue }: ThreadKey,
-  isOfThread: (task: TaskSummary) => Promise<boolean>,
-) =>
+export const useKeptTasks = ({ threadId, queue }: ThreadKey, isOfThread: (task: TaskSummary) => boolean) =>
   useLiveList(
     ['threads', 'kept', threadId, queue],
     async (page, options) => {
       const found = await client.tasks.list({ threadId, ...page }, options);
-      const items: TaskSummary[] = [];
-      for (const task of found.items) if (await isOfThread(task)) items.push(task);
-      return { ...found, items };
+      return { ...found, items: found.items.filter(isOfThread) };
     },
     idOf,
     { changes: ['tasks', 'dead-tasks'], minIntervalMs: keptTasksRefreshMs },

@@ -1,10 +1,3 @@
-/** Formats a count with thousands separators. */
-export const formatCount = (count: number): string => count.toLocaleString('en-US');
-
-/** Formats a count with its noun: `1 task`, `2,413 tasks`. */
-export const formatCounted = (count: number, singular: string, plural = `${singular}s`): string =>
-  `${formatCount(count)} ${count === 1 ? singular : plural}`;
-
 const secondMs = 1_000;
 
 /** A minute in milliseconds. */

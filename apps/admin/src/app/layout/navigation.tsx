@@ -1,3 +1,4 @@
+import { formatCount } from '@spool/contracts';
 import {
   IconActivity,
   IconArrowsJoin,
@@ -15,7 +16,6 @@ import {
 } from '@tabler/icons-react';
 import { Link, useLocation, useNavigate } from '@tanstack/react-router';
 import { useDeadCount } from '../../api/queue-names.js';
-import { formatCount } from '../../ui/format.js';
 import { useKeyCommands } from '../../ui/keys.js';
 
 const groups = [
@@ -59,9 +59,7 @@ const DeadCount = () => {
   if (count === 0) return null;
   return (
     <span className="nav-count">
-      {count === undefined && '…'}
-      {count === null && '–'}
-      {typeof count === 'number' && formatCount(count)}
+      {count === undefined ? '…' : formatCount(count)}
       <span className="screen-reader-only"> dead</span>
     </span>
   );

@@ -1,11 +1,10 @@
 /** The threads that the palette offers, with their states. */
-import { limits, type StuckReason, type ThreadStrip } from '@spool/contracts';
+import { counted, limits, type StuckReason, type ThreadStrip } from '@spool/contracts';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { client } from '../../api/client.js';
 import { isThreadNotFound } from '../../api/threads.js';
 import { errorLine } from '../../features/errors/error-text.js';
 import { taskStatusLabel } from '../../features/tasks/task-status.js';
-import { formatCounted } from '../../ui/format.js';
 
 export interface OfferedThread {
   readonly threadId: string;
@@ -81,7 +80,7 @@ const describeStrip = ({
         : reasonWords[stuck.reason],
     task?.type ?? task?.queue ?? queue,
     cause && errorLine({ error: cause, headline }),
-    behind > 0 && formatCounted(behind, 'task waits', 'tasks wait'),
+    behind > 0 && counted(behind, 'task waits', 'tasks wait'),
   ]
     .filter(Boolean)
     .join(' · ');

@@ -1,11 +1,12 @@
 import {
   actionTraits,
-  operationAction,
   type AuditAction,
   type AuditEntry,
+  counted,
   type OperationAction,
+  operationAction,
 } from '@spool/contracts';
-import { formatCounted, formatExactDuration } from '../../ui/format.js';
+import { formatExactDuration } from '../../ui/format.js';
 import { changesSettings, describeChange, diffStates, type Change } from './audit-text.js';
 
 type Phrase = string | ((entry: AuditEntry) => string);
@@ -21,7 +22,7 @@ const onTasks =
   (entry: AuditEntry): string => {
     if (entry.target.type === 'task' && entry.target.id !== null) return `${verb} ${noun} {target} {in}`;
     const count = countOf(entry);
-    return `${verb} ${count === null ? `${noun}s` : formatCounted(count, noun)} {in}`;
+    return `${verb} ${count === null ? `${noun}s` : counted(count, noun)} {in}`;
   };
 
 const createdOrChanged =
@@ -101,7 +102,7 @@ const bulkPhraseOf = (entry: AuditEntry): string | null => {
   const action = operationAction.safeParse(entry.after?.['action']).data;
   if (entry.target.type !== 'operation' || action === undefined) return null;
   const noun = actionTraits[action].subject.replace('failed', 'held');
-  return `started {target} to ${bulkVerbs[action] ?? action} ${formatCounted(countOf(entry) ?? 0, noun)} {in}`;
+  return `started {target} to ${bulkVerbs[action] ?? action} ${counted(countOf(entry) ?? 0, noun)} {in}`;
 };
 
 /**

@@ -115,10 +115,7 @@ export type DlqSearch = z.output<typeof dlqSearch>;
 /** The filter of dead tasks in an address, without the state of its page. */
 export const deadTaskFilterOf = (search: z.output<typeof deadTaskSearch>) => deadTaskSearch.parse(search);
 
-/**
- * An address has several error groups in `group`, with commas between them. The console of release 0.5.0 then shows a
- * refusal, whereas it would ignore a new parameter and offer every dead task.
- */
+/** An address has several error groups in `group`, with commas between them. */
 export const groupFilterOf = (
   group: string | undefined,
 ): { readonly group?: string | undefined; readonly groups?: string } =>
@@ -150,7 +147,7 @@ export const timeIssuesOf = ({ from, to }: DlqSearch) => {
 export const isNarrowed = ({ thread, type, tag, error, q, from, to }: DlqSearch): boolean =>
   [thread, type, tag, error, q, from, to].some((filter) => filter !== undefined);
 
-/** A bulk action; links of 0.4.0 have the time of their preview as `asOf`, which excludes what came later. */
+/** A bulk action. */
 export const bulkActionSearch = deadTaskSearch.extend({
   action: operationAction.optional().catch(undefined),
   phase: taskPhase.optional(),
@@ -160,7 +157,6 @@ export const bulkActionSearch = deadTaskSearch.extend({
   /** Ids of selected tasks, separated by commas. */
   ids: text,
   first: text,
-  asOf: text,
 });
 
 export type BulkActionSearch = z.output<typeof bulkActionSearch>;

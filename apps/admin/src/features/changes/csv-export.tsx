@@ -1,10 +1,9 @@
 /** Saves a list of tasks as a CSV file for people. A toast shows the progress, so the export outlives its page. */
 import { Button } from '@mantine/core';
 import { notifications } from '@mantine/notifications';
-import { markedCsvLine } from '@spool/contracts';
+import { counted, formatCount, markedCsvLine } from '@spool/contracts';
 import { errorOf } from '../../api/client.js';
 import { announce } from '../../ui/announcements.js';
-import { formatCount, formatCounted } from '../../ui/format.js';
 import { showFailure, showSuccess } from './toasts.js';
 
 /** The columns of a file: each heading with the value of its cells. */
@@ -34,9 +33,7 @@ const progressOf = (count: number, total: number | undefined, onCancel: () => vo
   <span className="undo-toast">
     <span>
       Exporting:{' '}
-      {total === undefined
-        ? formatCounted(count, 'task')
-        : `${formatCount(count)} of ${formatCounted(total, 'task')}`}
+      {total === undefined ? counted(count, 'task') : `${formatCount(count)} of ${counted(total, 'task')}`}
     </span>
     <Button size="compact-xs" variant="default" onClick={onCancel}>
       Cancel the export
@@ -77,7 +74,7 @@ export const exportCsv = async <Row,>(request: CsvExport<Row>): Promise<void> =>
     }
     controller.signal.throwIfAborted();
     saveFile(fileName, new Blob(parts, { type: 'text/csv' }));
-    const saved = `Exported ${formatCounted(count, 'task')}`;
+    const saved = `Exported ${counted(count, 'task')}`;
     const gaps = describeGaps?.(count) ?? null;
     if (gaps === null) showSuccess(`${saved}.`);
     else showFailure(`${saved}, with gaps`, new Error(gaps));

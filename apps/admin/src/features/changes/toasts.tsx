@@ -1,9 +1,8 @@
 import { notifications } from '@mantine/notifications';
-import type { ItemRefusal } from '@spool/contracts';
+import { counted, type ItemRefusal } from '@spool/contracts';
 import { useState, type ReactNode } from 'react';
 import { isSignedOut, useChange } from '../../api/client.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
-import { formatCounted } from '../../ui/format.js';
 import { undoKeys, useKeyCommands } from '../../ui/keys.js';
 import { visibleNode } from '../../ui/text/text.js';
 import { describeError, sessionEndedText } from '../reads/query-result.js';
@@ -38,7 +37,7 @@ export const showRefusals = (label: string, refused: readonly ItemRefusal[]): vo
   if (refused.length === 0) return;
   const reasons = new Set(refused.map(({ detail }) => detail));
   showFailure(
-    `${formatCounted(refused.length, 'task')} ${label}`,
+    `${counted(refused.length, 'task')} ${label}`,
     new Error([...reasons].slice(0, maxReasons).join(' ')),
   );
 };

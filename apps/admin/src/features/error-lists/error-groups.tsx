@@ -1,6 +1,5 @@
-import type { DeadTaskGroup, DeadTaskGroupStatus } from '@spool/contracts';
+import { type DeadTaskGroup, type DeadTaskGroupStatus, formatCount } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
-import { formatCount } from '../../ui/format.js';
 import { countColumn, timeColumn, type Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
 import { ErrorCause, errorColumnOf } from '../errors/error-cause.js';

@@ -34,7 +34,7 @@ const withAttempts = (row: ErrorRow, { count, taskId, firstAt, lastAt }: RecentE
   ...(lastAt > row.lastAt ? { taskId, lastAt } : {}),
 });
 
-/** An error that an earlier release has recorded names no group, so its text has to find one. */
+/** A stored error may name no group. Its text then has to find one. */
 const keyOf = ({ queue, group, error, taskId }: RecentError, groups: readonly DeadTaskGroup[]): string => {
   const isAlike = (one: DeadTaskGroup) =>
     one.queue === queue &&

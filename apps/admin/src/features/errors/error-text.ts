@@ -56,7 +56,7 @@ export const namesOfError = (headline: string, sharedText: string | undefined): 
   return isName ? [sharedText, example] : [example, sharedText];
 };
 
-/** The headline of an error. The service leaves out one that only repeats the message, and older replicas send none. */
+/** The headline of an error. The service leaves out one that only repeats the message. */
 export const shownHeadline = ({ error, rootCause, headline }: ListedError): string =>
   headline ?? errorHeadline(error.stack === undefined ? (rootCause ?? error) : error);
 

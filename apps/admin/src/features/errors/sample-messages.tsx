@@ -1,5 +1,4 @@
-import type { HeadlineSample } from '@spool/contracts';
-import { formatCount } from '../../ui/format.js';
+import { formatCount, type HeadlineSample } from '@spool/contracts';
 import { showMarks } from '../../ui/text/direction-marks.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import './sample-messages.css';
@@ -8,7 +7,7 @@ interface SampleMessagesProps {
   readonly sample: HeadlineSample | undefined;
   /** The number of tasks from which the sample was taken. */
   readonly total: number;
-  /** Shown without a sample, which replicas of 0.10.0 do not send. */
+  /** Shown if there is no sample. */
   readonly messages: readonly string[] | undefined;
 }
 

@@ -1,14 +1,15 @@
 import {
   actionTraits,
   changedCounts,
-  currentPhrases,
+  counted,
   type CurrentCounts,
-  unitOf,
+  currentPhrases,
+  formatCount,
   type Operation,
   type OperationAction,
   type OperationDetail,
+  unitOf,
 } from '@spool/contracts';
-import { formatCount, formatCounted } from '../../ui/format.js';
 
 /** The words for an action: on a button, as the name of an operation, and its effect. */
 interface ActionWords {
@@ -152,7 +153,7 @@ const describeProgress = (operation: Operation): string => {
 };
 
 const describeCanary = (operation: Operation): string => {
-  const canary = formatCounted(operation.canary ?? operation.done, 'task');
+  const canary = counted(operation.canary ?? operation.done, 'task');
   return `The canary of ${canary} is restarted: ${describeResults(operation)}. The other ${formatCount(pendingCount(operation))} follow when all of them have completed.`;
 };
 
@@ -176,23 +177,23 @@ const describeCompleted = (operation: Operation): string => {
   if (total === 0 && operation.pendingIn !== undefined)
     return `Nothing was ${doneWord(action)}: every matching task was already in another operation.`;
   if (total === 0) return `The filter matched no ${actionTraits[action].subject}.`;
-  const failures = failed === 0 ? '' : ` ${formatCounted(failed, unitOf(action))} could not be processed.`;
+  const failures = failed === 0 ? '' : ` ${counted(failed, unitOf(action))} could not be processed.`;
   if (!awaitsEnds(operation))
-    return `${formatCounted(done, unitOf(action))} ${done === 1 ? 'is' : 'are'} ${doneWord(action)}.${failures}`;
+    return `${counted(done, unitOf(action))} ${done === 1 ? 'is' : 'are'} ${doneWord(action)}.${failures}`;
   return verifiedAt === null
     ? `All are restarted: ${describeResults(operation)}.${failures}`
     : `${haveAllFailed(operation.verified) ? 'The restart did not help' : 'All have finished'}: ${describeResults(operation)}.${failures}`;
 };
 
 const describeCancelled = (operation: Operation): string => {
-  const pending = formatCounted(pendingCount(operation), unitOf(operation.action));
+  const pending = counted(pendingCount(operation), unitOf(operation.action));
   const place = actionTraits[operation.action].subject === 'dead task' ? 'dead' : 'unchanged';
   const progress = operation.done === 0 ? '' : ` ${describeProgress(operation)}`;
   return `Cancelled: ${pending} stay ${place}.${progress}`;
 };
 
 const describeUndo = ({ action, undo, undone, done }: Operation): string => {
-  const count = formatCounted(undone, unitOf(action));
+  const count = counted(undone, unitOf(action));
   if (undo === 'running') return `The undo is in progress: ${count} so far.`;
   return `Undone for ${count}${done === 0 ? '' : `; ${formatCount(done)} had changed since`}.`;
 };
@@ -202,7 +203,7 @@ const describeUndoneRestart = ({ undo, undone, done, verified: { waiting } }: Op
     return `Tasks that have not started become dead tasks again: ${formatCount(undone)} so far.`;
   const kept = done === 0 ? '' : `; ${formatCount(done)} had already started and are unchanged`;
   const rest = waiting === 0 ? '' : ` Of these, ${unfinished(waiting)}.`;
-  return `${formatCounted(undone, 'task is', 'tasks are')} dead again${kept}.${rest}`;
+  return `${counted(undone, 'task is', 'tasks are')} dead again${kept}.${rest}`;
 };
 
 const describeState = (operation: DescribedOperation): string => {
@@ -242,4 +243,4 @@ export const describeOperation = (operation: DescribedOperation): string => {
 
 /** Returns the heading of an operation. */
 export const operationTitle = ({ id, action, total }: Operation): string =>
-  `${actionWords[action].noun} of ${formatCounted(total, unitOf(action))}, operation ${id}`;
+  `${actionWords[action].noun} of ${counted(total, unitOf(action))}, operation ${id}`;

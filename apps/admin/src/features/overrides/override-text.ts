@@ -1,5 +1,4 @@
-import type { OverrideTerms, QueueLimits } from '@spool/contracts';
-import { formatCount } from '../../ui/format.js';
+import { formatCount, type OverrideTerms, type QueueLimits } from '@spool/contracts';
 import { describeRate } from '../queues/limit-values.js';
 
 type Limit = Pick<QueueLimits, 'maxInProgress' | 'rate'>;

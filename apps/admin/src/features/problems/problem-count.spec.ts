@@ -28,8 +28,3 @@ it('takes the numbers and the order of a list that is cut from the service', () 
   expect(listedQueuesOf(problems).map(({ queue }) => queue)).toEqual(['few', 'many']);
   expect(describeQueues(problems, 2)).toBe('455 queues, the worst 2 first');
 });
-
-it('claims neither the number of queues nor the worst one when a replica of 0.11.0 cuts the list', () => {
-  expect(describeQueues(cut, 2)).toBe('At least 2 queues');
-  expect(describeQueues({ ...cut, more: 0 }, 2)).toBe('2 queues, the worst first');
-});

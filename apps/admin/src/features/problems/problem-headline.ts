@@ -1,5 +1,5 @@
-import { lastErrorWords, type HealthProblem, type HealthProblemKind, withoutPackage } from '@spool/contracts';
-import { formatCount, formatCounted, formatDuration } from '../../ui/format.js';
+import { counted, formatCount, type HealthProblem, type HealthProblemKind } from '@spool/contracts';
+import { formatDuration } from '../../ui/format.js';
 import { namesOfError, shortTypeOf } from '../errors/error-text.js';
 
 /** What is wrong in a few words, and its most telling facts. Together they have one figure. */
@@ -7,13 +7,12 @@ type Headline = readonly [title: string, facts: string];
 
 type Writer = (number: (name: string) => number, problem: HealthProblem) => Headline;
 
-const tasks = (count: number): string => formatCounted(count, 'task');
-const waiting = (count: number): string => formatCounted(count, 'task waits', 'tasks wait');
+const tasks = (count: number): string => counted(count, 'task');
+const waiting = (count: number): string => counted(count, 'task waits', 'tasks wait');
 
-/** The headline of the error that a problem is about; empty for none. An older replica has it only in the message. */
-const errorOf = ({ headline, sharedText, message, numbers }: HealthProblem): string => {
-  if (headline === undefined)
-    return withoutPackage(message.split(lastErrorWords).slice(1).join(lastErrorWords));
+/** The headline of the error that a problem is about; empty for none. */
+const errorOf = ({ headline, sharedText, numbers }: HealthProblem): string => {
+  if (headline === undefined) return '';
   const isOfOneTask = Math.max(numbers['deadTasks'] ?? 0, numbers['recentDeaths'] ?? 0) === 1;
   return namesOfError(headline, isOfOneTask ? undefined : sharedText).join(' · ');
 };
@@ -44,12 +43,12 @@ const writers: Readonly<Record<HealthProblemKind, Writer>> = {
   ],
   'failing-worker': (n, { subject }) => [
     'A worker fails',
-    `${formatCount(n('failedAttempts'))} of ${formatCounted(n('attempts'), 'attempt')} on ${subject.id}`,
+    `${formatCount(n('failedAttempts'))} of ${counted(n('attempts'), 'attempt')} on ${subject.id}`,
   ],
   'failing-attempts': (n, { severity }) =>
     severity === 'critical'
       ? ['Every attempt fails', `for ${formatDuration(n('failingForMs'))}`]
-      : [`${formatCounted(n('failedAttempts'), 'attempt')} failed`, ''],
+      : [`${counted(n('failedAttempts'), 'attempt')} failed`, ''],
   'silent-worker': (n, { subject }) => ['A worker is silent', `${subject.id} holds ${tasks(n('leases'))}`],
   'blocked-thread': (n, problem) => {
     const isOfSeveral = n('threads') > 1;
@@ -61,16 +60,16 @@ const writers: Readonly<Record<HealthProblemKind, Writer>> = {
     ];
   },
   'held-threads': (n) => {
-    const title = formatCounted(n('threads'), 'thread is held', 'threads are held');
+    const title = counted(n('threads'), 'thread is held', 'threads are held');
     if (n('deaths') === 0) return [title, 'on purpose'];
     const dead = n('deaths') === 1 ? 'by a dead task' : 'by dead tasks';
     return [title, n('deaths') < n('threads') ? `on purpose or ${dead}` : dead];
   },
-  'blocked-join': (n) => ['A join is blocked', `by ${formatCounted(n('deadTasks'), 'dead task')}`],
+  'blocked-join': (n) => ['A join is blocked', `by ${counted(n('deadTasks'), 'dead task')}`],
   'rising-error': (n, problem) => [
     'An error is rising',
     // Only the message names an error without a type.
-    errorOf(problem) === '' ? '' : formatCounted(n('deadTasks'), 'dead task'),
+    errorOf(problem) === '' ? '' : counted(n('deadTasks'), 'dead task'),
   ],
   'stopped-operation': (n, problem) => [
     'An operation has stopped',
@@ -101,15 +100,14 @@ const writers: Readonly<Record<HealthProblemKind, Writer>> = {
     const deaths =
       n('deadTasks') === 0
         ? `${tasks(n('recentDeaths'))} died in the last ten minutes`
-        : formatCounted(n('deadTasks'), 'dead task');
+        : counted(n('deadTasks'), 'dead task');
     if (severity !== 'critical') return [deaths, ''];
     if (n('failedAttempts') > 0) return ['The last attempts all failed', deaths];
     return [n('recentCompletions') === 0 ? 'Every task dies' : 'Nearly every task dies', deaths];
   },
   'paused-queue': (n) => {
-    if (n('pausedKeys') > 0) return [formatCounted(n('pausedKeys'), 'key is paused', 'keys are paused'), ''];
-    if (n('limitedKeys') > 0)
-      return [formatCounted(n('limitedKeys'), 'key is limited', 'keys are limited'), ''];
+    if (n('pausedKeys') > 0) return [counted(n('pausedKeys'), 'key is paused', 'keys are paused'), ''];
+    if (n('limitedKeys') > 0) return [counted(n('limitedKeys'), 'key is limited', 'keys are limited'), ''];
     return ['Paused', `for ${formatDuration(n('pausedMs'))}`];
   },
 };

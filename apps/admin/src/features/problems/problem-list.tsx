@@ -1,4 +1,5 @@
 import {
+  counted,
   type FailingChannel,
   type Harm,
   harmOf,
@@ -10,7 +11,6 @@ import {
 } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
-import { formatCounted } from '../../ui/format.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import { TaskLink } from '../addresses/links.js';
 import { AuthoredText } from '../reads/authored-text.js';
@@ -65,7 +65,7 @@ const lineOf = (problem: HealthProblem): ProblemLine => ({
 
 const relatedText = (related: readonly HealthProblem[]): string => {
   const kinds = new Set(related.map(({ kind }) => kind.replaceAll('-', ' ')));
-  return `${formatCounted(related.length, 'related problem')}: ${[...kinds].join(', ')}`;
+  return `${counted(related.length, 'related problem')}: ${[...kinds].join(', ')}`;
 };
 
 interface ProblemContentProps extends Omit<ProblemListProps, 'lines'> {
@@ -154,7 +154,5 @@ export const FailingChannelList = ({ channels }: { readonly channels: readonly F
 /** Says that a list of problems is cut. */
 export const UnlistedProblems = ({ problems: { more } }: { readonly problems: HealthProblems }) =>
   more > 0 && (
-    <p className="faint section-text">
-      {formatCounted(more, 'more problem is', 'more problems are')} not listed.
-    </p>
+    <p className="faint section-text">{counted(more, 'more problem is', 'more problems are')} not listed.</p>
   );

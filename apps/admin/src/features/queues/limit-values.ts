@@ -1,6 +1,6 @@
-import type { QueueLimits } from '@spool/contracts';
+import { formatCount, type QueueLimits } from '@spool/contracts';
 import { z } from 'zod';
-import { formatCount, formatExactDuration } from '../../ui/format.js';
+import { formatExactDuration } from '../../ui/format.js';
 import { duration, optionalNumber } from '../../ui/forms/field-values.js';
 
 export const limit = z.object({

@@ -1,5 +1,4 @@
-import { queueName } from '@spool/contracts';
-import { formatCount } from '../../ui/format.js';
+import { formatCount, queueName } from '@spool/contracts';
 
 /** A picker draws no more names than this, so that it stays quick with thousands of queues. */
 const maxShown = 50;

@@ -1,7 +1,7 @@
 import { Button, Loader } from '@mantine/core';
+import { counted } from '@spool/contracts';
 import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
 import { pageSize, type LiveList, type UnfinishedSearch } from '../../api/live/live-list.js';
-import { formatCounted } from '../../ui/format.js';
 import { DataTable, RowSkeletons, type DataTableProps } from '../../ui/tables/data-table.js';
 import { Scroller, useHover } from '../../ui/tables/scroller.js';
 import { AbsoluteTime } from '../../ui/time/time.js';
@@ -54,7 +54,7 @@ const ListLine = <Row,>({ list }: { readonly list: LiveList<Row> }) => {
   return (
     <div className="list-line">
       <span className="faint row-count">
-        {!hasMore && rows.length > 0 && formatCounted(rows.length - removed.size, 'row')}
+        {!hasMore && rows.length > 0 && counted(rows.length - removed.size, 'row')}
       </span>
       {search !== null && <SearchProgress {...search} />}
       {(newCount > 0 || isReordered) && (

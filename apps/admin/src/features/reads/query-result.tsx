@@ -7,12 +7,6 @@ import { formatDuration } from '../../ui/format.js';
 import { showMarks } from '../../ui/text/direction-marks.js';
 import { useAgeMs } from '../../ui/time/time.js';
 
-/** A replica of 0.9.0 knows no reason for the restart or the deletion of a single dead task. */
-const describeIssue = ({ path, message }: SpoolProblem['errors'][number]): string =>
-  path === '/reason' && message.startsWith('There is no')
-    ? 'An older replica of Spool cannot keep a reason. Try again after the upgrade, or empty the field Reason.'
-    : `${path}: ${message}`;
-
 /**
  * A gateway whose own sign-in has ended redirects the console's requests. The browser reports a redirect to another host
  * as a failed connection. Only a reload takes the operator to the gateway's sign-in.
@@ -25,7 +19,7 @@ const mayBeGatewaySignIn = (error: Error): boolean =>
 export const describeError = (error: Error): string =>
   showMarks(
     error instanceof SpoolProblem && error.errors.length > 0
-      ? error.errors.map(describeIssue).join(' ')
+      ? error.errors.map(({ path, message }) => `${path}: ${message}`).join(' ')
       : `${error.message}${mayBeGatewaySignIn(error) ? ' If your sign-in at a gateway has ended, reload the page.' : ''}`,
   );
 

@@ -1,15 +1,15 @@
 /**
- * The search field shows one text, but the address has a parameter for each common part, and `q` for the rest. Links of
- * earlier releases have those parameters, and their replicas know them.
+ * The search field shows one text, but the address has a parameter for each common part, and `q` for the rest. The API
+ * has the same parameters.
  */
 import {
   compileDeadFilter,
+  counted,
   type DeadTaskHistogram,
-  formatFilter,
   type FilterPart,
+  formatFilter,
   parseFilter,
 } from '@spool/contracts';
-import { formatCounted } from '../../ui/format.js';
 import type { DlqSearch } from '../addresses/search.js';
 
 const parameters = [
@@ -60,4 +60,4 @@ export const emptyListOf = (search: DlqSearch, hasOtherFilter: boolean) => {
 export const describeMatches = ({ total, isExact }: DeadTaskHistogram): string =>
   total === 0 && !isExact
     ? 'No match among the newest dead tasks'
-    : `${isExact ? '' : 'At least '}${formatCounted(total, 'dead task matches', 'dead tasks match')}`;
+    : `${isExact ? '' : 'At least '}${counted(total, 'dead task matches', 'dead tasks match')}`;

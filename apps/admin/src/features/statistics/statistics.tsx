@@ -1,5 +1,5 @@
 import { Tooltip } from '@mantine/core';
-import type { QueueCounts, Statistics, StatisticsPoint } from '@spool/contracts';
+import { formatCount, type QueueCounts, type Statistics, type StatisticsPoint } from '@spool/contracts';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { Link, type LinkProps } from '@tanstack/react-router';
 import { useEffect, useRef } from 'react';
@@ -12,7 +12,7 @@ import {
   type ChartSeries,
   type ChartSteps,
 } from '../../ui/charts/time-chart.js';
-import { formatCount, formatDuration, hourMs, isoTime, minuteMs } from '../../ui/format.js';
+import { formatDuration, hourMs, isoTime, minuteMs } from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
 import { serverNowMs } from '../../ui/time/clock.js';
 import { useNow } from '../../ui/time/time.js';

@@ -1,10 +1,9 @@
-import type { DeathHold, Resolution } from '@spool/contracts';
+import { counted, type DeathHold, type Resolution } from '@spool/contracts';
 import type { ReactNode } from 'react';
 import type { Reasoned } from '../../api/client.js';
 import { useMissingPermission } from '../../api/session.js';
 import { useDropTasks, useEndHold, type HoldingTask, type ThreadKey } from '../../api/threads.js';
 import { ActionButton, ConfirmedAction, type ActionButtonProps } from '../../ui/buttons/buttons.js';
-import { formatCounted } from '../../ui/format.js';
 import { useReason } from '../../ui/forms/reason-field.js';
 import { TaskLink, ThreadLink } from '../addresses/links.js';
 import { showFailure, showSuccess } from '../changes/toasts.js';
@@ -15,7 +14,7 @@ import '../../ui/page/notice.css';
 
 /** The number of tasks that wait in held threads, as a clause. */
 export const describeWaiting = (waiting: number): string =>
-  waiting === 0 ? 'no task waits' : formatCounted(waiting, 'task waits', 'tasks wait');
+  waiting === 0 ? 'no task waits' : counted(waiting, 'task waits', 'tasks wait');
 
 /** A held thread and the number of its tasks that wait, as a part of a sentence. */
 export const HeldThreadText = ({ hold: { threadId, queue, waiting } }: { readonly hold: DeathHold }) => (

@@ -1,6 +1,6 @@
+import { counted } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { useEarlierDead, type EarlierDead } from '../../api/earlier-dead.js';
-import { formatCounted } from '../../ui/format.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import { TaskLink, ThreadLink } from '../addresses/links.js';
 import { PartUnknown } from '../reads/query-result.js';
@@ -25,7 +25,7 @@ export const EarlierDeadWarning = ({
     <div>
       <p>
         <strong>
-          An earlier task stays dead in {formatCounted(threadCount, 'thread')}, so this{' '}
+          An earlier task stays dead in {counted(threadCount, 'thread')}, so this{' '}
           {isRetry ? 'retry' : 'restart'} changes the order.
         </strong>
         {isRetry &&
@@ -50,7 +50,7 @@ export const EarlierDeadWarning = ({
       ))}
       {threadCount > shownThreads && (
         <p>
-          The same is true of {formatCounted(threadCount - shownThreads, 'more thread')}.
+          The same is true of {counted(threadCount - shownThreads, 'more thread')}.
           {hasLinks && !isRetry && ' Widen the filter to include their tasks.'}
         </p>
       )}

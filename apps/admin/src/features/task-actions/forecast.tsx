@@ -1,6 +1,7 @@
 import type { BodyOf } from '@spool/client';
 import {
   describeSideEffects,
+  formatCount,
   type LaterTask,
   type routes,
   type TaskSummary,
@@ -10,7 +11,6 @@ import { Fragment, type ReactNode } from 'react';
 import { useNextTasks } from '../../api/queues.js';
 import { useForecast } from '../../api/threads.js';
 import { DialogAction } from '../../ui/buttons/buttons.js';
-import { formatCount } from '../../ui/format.js';
 import { IsolatedText, UntrustedText } from '../../ui/text/text.js';
 import { RelativeTime } from '../../ui/time/time.js';
 import { TaskLink, ThreadLink } from '../addresses/links.js';

@@ -1,9 +1,8 @@
-import type { Operation, TaskSummary } from '@spool/contracts';
+import { counted, formatCount, type Operation, type TaskSummary } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { undoOperation, useRetryNow } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, type ActionButtonProps } from '../../ui/buttons/buttons.js';
-import { formatCount, formatCounted } from '../../ui/format.js';
 import type { BulkActionSearch } from '../addresses/search.js';
 import { showFailure, showUndoable } from '../changes/toasts.js';
 
@@ -15,14 +14,14 @@ const RetryMessage = ({ operation: { id, done, total } }: { readonly operation: 
   <span>
     <Link to="/operations/$operationId" params={{ operationId: id }}>
       {done < total && `${formatCount(done)} of `}
-      {formatCounted(total, 'task')}
+      {counted(total, 'task')}
     </Link>{' '}
     {done === 1 ? 'is' : 'are'} due now
   </span>
 );
 
 const describeUndo = ({ undone, done }: Operation): string =>
-  `${formatCounted(undone, 'task waits', 'tasks wait')} as before${done === 0 ? '' : `; ${formatCount(done)} had already started`}`;
+  `${counted(undone, 'task waits', 'tasks wait')} as before${done === 0 ? '' : `; ${formatCount(done)} had already started`}`;
 
 interface RetryNowActionProps extends Pick<ActionButtonProps, 'isHidden' | 'size'> {
   readonly ids: readonly string[];

@@ -1,5 +1,6 @@
 import { Button, Group, Modal } from '@mantine/core';
 import {
+  counted,
   describeOtherDead,
   describePending,
   describeSideEffects,
@@ -18,7 +19,6 @@ import {
 } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, type ActionButtonProps } from '../../ui/buttons/buttons.js';
-import { formatCounted } from '../../ui/format.js';
 import { useReason } from '../../ui/forms/reason-field.js';
 import { visibleNode } from '../../ui/text/text.js';
 import { TaskLink } from '../addresses/links.js';
@@ -33,7 +33,7 @@ const describeUndo = ({ undone, done }: Operation, ids: readonly string[]): stri
     return undone === 1 ? `Task ${id} is dead again` : `Task ${id} had already started and stays restarted`;
   }
   const kept = done === 0 ? '' : `, ${done} had already started`;
-  return `${formatCounted(undone, 'task is', 'tasks are')} dead again${kept}`;
+  return `${counted(undone, 'task is', 'tasks are')} dead again${kept}`;
 };
 
 /** The new id of a restarted task. */
@@ -49,7 +49,7 @@ const RestartMessage = ({ ids, newId, operation }: RestartResult) => {
   const missing = ids.length - operation.total;
   return (
     <span>
-      Restarted {formatCounted(operation.done, 'task')}
+      Restarted {counted(operation.done, 'task')}
       {missing > 0 &&
         (operation.pendingIn === undefined
           ? `; ${missing} were no longer dead`
@@ -151,7 +151,7 @@ export const RestartButton = ({ ids, task, onRestarted, ...button }: RestartButt
   const missing = useMissingPermission('operate');
   const restart = useRestartTasks();
   const [preview, setPreview] = useState<OperationPreview | null>(null);
-  const subject = ids.length === 1 ? `task ${ids.join()}` : formatCounted(ids.length, 'task');
+  const subject = ids.length === 1 ? `task ${ids.join()}` : counted(ids.length, 'task');
   const close = () => setPreview(null);
   const run = (choice: RestartRequest['earlier'], reason: Reasoned = {}) =>
     restart.run(

@@ -1,8 +1,7 @@
 import { Button } from '@mantine/core';
-import type { ChainStep } from '@spool/contracts';
+import { type ChainStep, counted, formatCount } from '@spool/contracts';
 import { useState } from 'react';
 import { useChain } from '../../api/tasks.js';
-import { formatCount, formatCounted } from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
 import { nameColumn, typeColumnOf, type Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
@@ -35,7 +34,7 @@ export const ChainSummary = ({ id }: ChainProps) => {
       )}
       in <bdi>{queue}</bdi>) {predicates[status] ?? `is ${status}`}
       {others.length > 0 &&
-        `, and ${formatCounted(others.length, 'other task')} ${others.length === 1 ? 'has' : 'have'} not completed`}
+        `, and ${counted(others.length, 'other task')} ${others.length === 1 ? 'has' : 'have'} not completed`}
       .
     </>
   );
@@ -88,8 +87,7 @@ const ChainGaps = ({ steps }: { readonly steps: readonly ChainStep[] }) => {
       {first !== undefined && (
         <p className="faint">
           The chain is too large to show at once. It goes on at{' '}
-          {cut.length > 2 && `${formatCounted(cut.length, 'task')}, among them `}task{' '}
-          <TaskLink id={first.id} />
+          {cut.length > 2 && `${counted(cut.length, 'task')}, among them `}task <TaskLink id={first.id} />
           {last !== undefined && (
             <>
               {' '}

@@ -1,6 +1,6 @@
 import { JsonText } from '@spool/client';
+import { formatCount } from '@spool/contracts';
 import { useMemo } from 'react';
-import { formatCount } from '../../ui/format.js';
 import { VisibleText } from '../../ui/text/text.js';
 import { differenceOf, maxChangedLines, type DifferenceLine } from './payload-difference.js';
 import './difference-view.css';

@@ -1,5 +1,5 @@
-import type { OneStrip, StripTask, ThreadStrip } from '@spool/contracts';
-import { formatCount, formatDuration, formatRelativeTime, minuteMs, shortenId } from '../../ui/format.js';
+import { formatCount, type OneStrip, type StripTask, type ThreadStrip } from '@spool/contracts';
+import { formatDuration, formatRelativeTime, minuteMs, shortenId } from '../../ui/format.js';
 import type { Shorten } from '../../ui/text/short-names.js';
 import type { TaskStatus } from '../tasks/task-status.js';
 

@@ -1,3 +1,4 @@
+import { formatCount } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import {
   useLayoutEffect,
@@ -8,7 +9,6 @@ import {
   type KeyboardEvent,
   type RefObject,
 } from 'react';
-import { formatCount } from '../../ui/format.js';
 import { showMarks } from '../../ui/text/direction-marks.js';
 import { shortenerOf, type Shorten } from '../../ui/text/short-names.js';
 import { IsolatedText } from '../../ui/text/text.js';

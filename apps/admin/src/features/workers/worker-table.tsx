@@ -1,8 +1,7 @@
-import { formatFilterPart, type Worker, workerAttemptMinutes } from '@spool/contracts';
+import { formatCount, formatFilterPart, type Worker, workerAttemptMinutes } from '@spool/contracts';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
 import { useProblemsWith } from '../../api/monitoring.js';
-import { formatCount } from '../../ui/format.js';
 import { countColumn, nameColumn, nameListColumn, type Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
 import { NameList } from '../../ui/text/name.js';

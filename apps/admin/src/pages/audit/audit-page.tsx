@@ -1,4 +1,4 @@
-import { auditAction, type AuditEntry } from '@spool/contracts';
+import { auditAction, type AuditEntry, counted } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { readAuditPage, useAudit, type AuditFilter } from '../../api/access.js';
@@ -20,7 +20,6 @@ import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { ErrorNotice, FactSkeletons, FilterIssues } from '../../features/reads/query-result.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
-import { formatCounted } from '../../ui/format.js';
 import { ChoiceFilter, SpanFilter, TextFilter, TimeFilter } from '../../ui/forms/filters.js';
 import { Facts, Page, PageActions, Section, SidePanel } from '../../ui/page/page.js';
 import type { Column } from '../../ui/tables/columns.js';
@@ -117,7 +116,7 @@ const ExportActions = ({ filter }: { readonly filter: AuditFilter }) => {
       const { entries, isTruncated } = await readEntries((page) => readAuditPage(filter, page));
       saveFile(name, new Blob([format(entries)], { type }));
       const older = isTruncated ? '; older ones are left out: narrow the filter to export them' : '';
-      showSuccess(`Exported ${formatCounted(entries.length, 'entry', 'entries')}${older}`);
+      showSuccess(`Exported ${counted(entries.length, 'entry', 'entries')}${older}`);
     } catch (error) {
       showFailure('Nothing was exported', errorOf(error));
     } finally {

@@ -1,4 +1,4 @@
-import type { DeadTask } from '@spool/contracts';
+import { counted, type DeadTask, formatCount } from '@spool/contracts';
 import { IconLock, IconRepeat, type Icon } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
 import { useMemo } from 'react';
@@ -8,7 +8,7 @@ import { ErrorAbove, ErrorCause, errorColumnOf } from '../../features/errors/err
 import { comparedTextOf, shortTypeOf, shownHeadline } from '../../features/errors/error-text.js';
 import { describeWaiting, EndHoldAction, threadOf } from '../../features/task-actions/death-hold.js';
 import { RestartRowButton } from '../../features/task-actions/task-restart.js';
-import { formatCount, formatCounted, formatRoughDuration } from '../../ui/format.js';
+import { formatRoughDuration } from '../../ui/format.js';
 import { actionsColumn, ageColumn, type Column } from '../../ui/tables/columns.js';
 import { Name } from '../../ui/text/name.js';
 import { Dash, IsolatedText } from '../../ui/text/text.js';
@@ -141,7 +141,7 @@ const factsOf = (errorAbove: string | undefined): readonly Column<DeadTask>[] =>
     cell: ({ diedAt, attempt }) => (
       <>
         <RelativeTime at={diedAt} isRough />
-        <div className="faint second-line">{formatCounted(attempt, 'attempt')}</div>
+        <div className="faint second-line">{counted(attempt, 'attempt')}</div>
       </>
     ),
   }),

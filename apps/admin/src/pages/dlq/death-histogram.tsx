@@ -1,6 +1,6 @@
-import type { DeadTaskHistogram } from '@spool/contracts';
+import { counted, type DeadTaskHistogram, formatCount } from '@spool/contracts';
 import { useId, useState, type KeyboardEvent, type PointerEvent } from 'react';
-import { formatCount, formatCounted, formatTime, isoTime, minuteMs } from '../../ui/format.js';
+import { formatTime, isoTime, minuteMs } from '../../ui/format.js';
 import { useZone, zoneName } from '../../ui/time/time.js';
 
 /** The bars between the one at which a choice began and the one at which it is now, by their times. */
@@ -101,7 +101,7 @@ export const DeathHistogram = (props: DeathHistogramProps) => {
     span !== null && Date.parse(at) >= span.fromMs && Date.parse(at) < span.toMs;
   const chosenCount = buckets.reduce((sum, { at, count }) => sum + (isChosen(at) ? count : 0), 0);
   const chosenText =
-    span && `${timeOf(span.fromMs)} to ${timeOf(span.toMs)}: ${formatCounted(chosenCount, 'dead task')}`;
+    span && `${timeOf(span.fromMs)} to ${timeOf(span.toMs)}: ${counted(chosenCount, 'dead task')}`;
   const max = Math.max(1, ...buckets.map(({ count }) => count));
   return (
     <>

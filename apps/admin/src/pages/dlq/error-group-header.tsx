@@ -1,5 +1,5 @@
 import { Textarea } from '@mantine/core';
-import type { DeadTaskGroup } from '@spool/contracts';
+import { counted, type DeadTaskGroup, formatCount } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useErrorGroup, useReopenGroup, useResolveGroup } from '../../api/dead-tasks.js';
@@ -13,7 +13,6 @@ import { SampleMessages } from '../../features/errors/sample-messages.js';
 import { PendingNotice } from '../../features/operations/pending-operations.js';
 import { PartResult } from '../../features/reads/query-result.js';
 import { ActionButton, DialogAction, DialogForm } from '../../ui/buttons/buttons.js';
-import { formatCount, formatCounted } from '../../ui/format.js';
 import { PageActions } from '../../ui/page/page.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import { RelativeTime } from '../../ui/time/time.js';
@@ -107,8 +106,8 @@ const GroupSummary = ({ group, ...filter }: GroupProps & FilterProps) => {
       <p className="group-facts">
         <GroupStatusBadge status={status} />
         <span>
-          <strong>{formatCounted(count, 'task')}</strong> dead
-          {threads > 0 && `, in ${formatCounted(threads, 'thread')}`}
+          <strong>{counted(count, 'task')}</strong> dead
+          {threads > 0 && `, in ${counted(threads, 'thread')}`}
         </span>
         <span>
           first <RelativeTime at={firstSeenAt} />, last <RelativeTime at={lastSeenAt} />

@@ -1,5 +1,5 @@
 import { NativeSelect } from '@mantine/core';
-import { deadTaskGroupSort, deadTaskGroupStatus, type DeadTaskGroup } from '@spool/contracts';
+import { type DeadTaskGroup, deadTaskGroupSort, deadTaskGroupStatus, formatCount } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useErrorGroupList } from '../../api/dead-tasks.js';
 import { queueColumn } from '../../features/addresses/links.js';
@@ -9,7 +9,6 @@ import { errorOfGroup, namesOfError, shownHeadline } from '../../features/errors
 import { LiveTable } from '../../features/reads/live-table.js';
 import { FilterIssues } from '../../features/reads/query-result.js';
 import { emptyListOf, searchIssuesOf } from '../../features/search/search-text.js';
-import { formatCount } from '../../ui/format.js';
 import { actionsColumn, ageColumn, ageWidth, countColumn, type Column } from '../../ui/tables/columns.js';
 import { useSelection } from '../../ui/tables/selection.js';
 import { RelativeTime } from '../../ui/time/time.js';

@@ -1,9 +1,8 @@
-import { type DeadTaskGroup, limits } from '@spool/contracts';
+import { counted, type DeadTaskGroup, limits } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useMissingPermission } from '../../api/session.js';
 import { groupFilterOf, type DlqSearch } from '../../features/addresses/search.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
-import { formatCounted } from '../../ui/format.js';
 import { useSelectionAnnouncement } from '../../ui/selection-announcement.js';
 import { ExportMenu } from './export-menu.js';
 
@@ -38,7 +37,7 @@ export const ErrorSelectionBar = ({
   const tasks = errors.reduce((sum, { count }) => sum + count, 0);
   useSelectionAnnouncement(
     errors.length,
-    `${formatCounted(errors.length, 'error')} with ${formatCounted(tasks, 'task')}`,
+    `${counted(errors.length, 'error')} with ${counted(tasks, 'task')}`,
   );
   if (errors.length === 0) return null;
   const missesErrors = areAllTicked && hasMore;
@@ -50,7 +49,7 @@ export const ErrorSelectionBar = ({
   return (
     <div className="selection-bar" role="toolbar" aria-label="Selected errors">
       <span>
-        {formatCounted(errors.length, 'error')}, {formatCounted(tasks, 'task')}
+        {counted(errors.length, 'error')}, {counted(tasks, 'task')}
       </span>
       {missesErrors && <span>More errors match, and are not selected.</span>}
       {(missesErrors || tooMany !== null) && <SearchLink search={search} />}

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import type { QueryOf } from '@spool/client';
-import { limits, routes, type DeadTask, type ExportFormat } from '@spool/contracts';
+import { counted, type DeadTask, type ExportFormat, limits, routes } from '@spool/contracts';
 import { IconChevronDown } from '@tabler/icons-react';
 import { client, errorOf } from '../../api/client.js';
 import { readWholeList } from '../../api/whole-list.js';
@@ -8,7 +8,6 @@ import { exportCsv, type CsvColumns } from '../../features/changes/csv-export.js
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { shortTypeOf, shownHeadline } from '../../features/errors/error-text.js';
 import { withBasePath } from '../../ui/base-path.js';
-import { formatCounted } from '../../ui/format.js';
 import { PopoverAction, PopoverList } from '../../ui/forms/popover-list.js';
 
 type Filter = { readonly [Name in keyof QueryOf<typeof routes.getDeadTaskHistogram>]?: string | undefined };
@@ -94,7 +93,7 @@ const downloadShort = ({ filter, ids = [] }: ExportMenuProps): Promise<void> =>
     total: ids.length === 0 ? undefined : ids.length,
     describeGaps: (count) =>
       count < ids.length
-        ? `The file lacks ${formatCounted(ids.length - count, 'selected task that is', 'selected tasks that are')} no longer dead.`
+        ? `The file lacks ${counted(ids.length - count, 'selected task that is', 'selected tasks that are')} no longer dead.`
         : null,
   });
 

@@ -1,4 +1,4 @@
-import type { DeadTask } from '@spool/contracts';
+import { counted, type DeadTask, formatCount } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useDeathHistogram, useDeleteDeadTasks } from '../../api/dead-tasks.js';
 import type { LiveList } from '../../api/live/live-list.js';
@@ -10,7 +10,6 @@ import { DeadDeletionNotice } from '../../features/operations/side-effects.js';
 import { DeletionWarning } from '../../features/task-actions/death-hold.js';
 import { RestartButton } from '../../features/task-actions/task-restart.js';
 import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
-import { formatCount, formatCounted } from '../../ui/format.js';
 import { useReason } from '../../ui/forms/reason-field.js';
 import { useSelectionAnnouncement } from '../../ui/selection-announcement.js';
 import type { Selection } from '../../ui/tables/selection.js';
@@ -38,7 +37,7 @@ const DeleteSelected = ({ selection, list }: Pick<SelectionBarProps, 'selection'
         onClick={() => void navigate(planOf('delete', keys))}
       />
     );
-  const tasks = formatCounted(selection.keys.length, 'task');
+  const tasks = counted(selection.keys.length, 'task');
   return (
     <ConfirmedAction
       label="Delete selected"
@@ -56,7 +55,7 @@ const DeleteSelected = ({ selection, list }: Pick<SelectionBarProps, 'selection'
               selection.clear();
             },
             notify: ({ deletedCount, refused }) => {
-              if (deletedCount > 0) showSuccess(`Deleted ${formatCounted(deletedCount, 'task')}`);
+              if (deletedCount > 0) showSuccess(`Deleted ${counted(deletedCount, 'task')}`);
               showRefusals('not deleted', refused);
             },
             notifyFailure: (error) => showFailure('Not all tasks were deleted', error),
@@ -106,12 +105,12 @@ export const SelectionBar = ({ selection, list, search, filterIssue }: Selection
   const disabledReason = useMissingPermission('operate');
   const navigate = useNavigate();
   const { keys } = selection;
-  useSelectionAnnouncement(keys.length, formatCounted(keys.length, 'task'));
+  useSelectionAnnouncement(keys.length, counted(keys.length, 'task'));
   if (keys.length === 0) return null;
   const areAllLoadedSelected = list.rows.every(({ id }) => selection.has(id) || list.removed.has(id));
   return (
     <div className="selection-bar" role="toolbar" aria-label="Selected tasks">
-      <span>{formatCounted(keys.length, 'task')} selected</span>
+      <span>{counted(keys.length, 'task')} selected</span>
       {list.hasMore && areAllLoadedSelected && filterIssue === null && <SelectAllMatching search={search} />}
       {keys.length > defaultCanary ? (
         <ActionButton

@@ -1,4 +1,4 @@
-import type { JoinCause } from '@spool/contracts';
+import { counted, type JoinCause } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { useJoinExplanation } from '../../api/joins.js';
 import { useExplanation } from '../../api/tasks.js';
@@ -7,7 +7,6 @@ import { AuthoredText } from '../../features/reads/authored-text.js';
 import { PartResult } from '../../features/reads/query-result.js';
 import { describeExplanation } from '../../features/tasks/explanation.js';
 import { StatusBadge } from '../../features/tasks/task-status.js';
-import { formatCounted } from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
 import { useNow } from '../../ui/time/time.js';
 import type { JoinProps } from './join-progress.js';
@@ -33,7 +32,7 @@ const Cause = ({ join, cause: { code, queue, count, oldestTaskId }, isExplained 
     <StatusBadge status={code} />
     <div>
       <Link to="/tasks" search={{ q: `join:${join.id} state:${code} queue:${queue}` }}>
-        {formatCounted(count, 'task')}
+        {counted(count, 'task')}
       </Link>{' '}
       in <QueueLink queue={queue} />
       <p className="faint section-text">
@@ -62,8 +61,8 @@ export const JoinCauses = ({ join }: JoinProps) => (
           </ul>
           {others > 0 && (
             <p className="faint">
-              Not listed: {formatCounted(others, 'task')}, in queues that you may not read or beyond what this
-              page counts.
+              Not listed: {counted(others, 'task')}, in queues that you may not read or beyond what this page
+              counts.
             </p>
           )}
         </>

@@ -1,5 +1,5 @@
 import { Box } from '@mantine/core';
-import type { Join } from '@spool/contracts';
+import { counted, formatCount, type Join } from '@spool/contracts';
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
 import { useDeleteJoin, useJoin } from '../../api/joins.js';
 import { useMissingPermission } from '../../api/session.js';
@@ -8,7 +8,6 @@ import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { BulkMenu } from '../../features/operations/bulk-menu.js';
 import { QueryResult } from '../../features/reads/query-result.js';
 import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
-import { formatCount, formatCounted } from '../../ui/format.js';
 import { Facts, Page, PageActions, Section } from '../../ui/page/page.js';
 import { UntrustedText } from '../../ui/text/text.js';
 import { RelativeTime } from '../../ui/time/time.js';
@@ -22,7 +21,7 @@ const describeWait = (join: Join): string => {
     return 'Only dead tasks keep this join open. Spool enqueues the final task once they are deleted, or restarted and completed.';
   if (counts.live === 0) return 'Its tasks have ended, and the final task is about to be enqueued.';
   const dead = waitForDead && counts.dead > 0 ? ', and for its dead tasks' : '';
-  return `The final task waits for ${formatCounted(counts.live, 'live task')}${dead}.`;
+  return `The final task waits for ${counted(counts.live, 'live task')}${dead}.`;
 };
 
 interface MembersLinkProps extends JoinProps {
@@ -43,7 +42,7 @@ const Members = ({ join }: JoinProps) => {
       0
     ) : (
       <MembersLink join={join} state={state}>
-        {formatCounted(count, `${state} task`)}
+        {counted(count, `${state} task`)}
       </MembersLink>
     );
   return (

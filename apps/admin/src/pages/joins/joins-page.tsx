@@ -1,11 +1,10 @@
-import type { Join } from '@spool/contracts';
+import { formatCount, type Join } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import { useJoinList } from '../../api/joins.js';
 import { JoinLink, queueColumn } from '../../features/addresses/links.js';
 import { joinsSearch } from '../../features/addresses/search.js';
 import { QueueFilter } from '../../features/queues/queue-filter.js';
 import { LiveTable } from '../../features/reads/live-table.js';
-import { formatCount } from '../../ui/format.js';
 import { ChoiceFilter } from '../../ui/forms/filters.js';
 import { Page } from '../../ui/page/page.js';
 import { nameColumn, timeColumn, type Column } from '../../ui/tables/columns.js';

@@ -1,7 +1,6 @@
 import { Button } from '@mantine/core';
-import type { PreviewedThread } from '@spool/contracts';
+import { counted, formatCount, type PreviewedThread } from '@spool/contracts';
 import { TaskLink, threadColumn } from '../../features/addresses/links.js';
-import { formatCount, formatCounted } from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
 import type { Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
@@ -82,7 +81,7 @@ export const Overtaken = ({ threads, hasMore, lookedBackTo }: OvertakenProps) =>
         </>
       )}
       {withLaterAhead > 0 &&
-        ` In ${formatCounted(withLaterAhead, 'thread')}, later tasks are waiting or running, and would run first.`}
+        ` In ${counted(withLaterAhead, 'thread')}, later tasks are waiting or running, and would run first.`}
     </p>
   );
 };

@@ -3,13 +3,14 @@ import { NativeSelect, Textarea, TextInput } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import {
   actionTraits,
+  type ActionTraits,
+  formatCount,
   issueMessage,
   limits,
   needsTypedCount,
+  type OperationPreview,
   timestampIn,
   unitOf,
-  type ActionTraits,
-  type OperationPreview,
 } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
 import { useState, type ReactNode } from 'react';
@@ -22,7 +23,6 @@ import { showFailure } from '../../features/changes/toasts.js';
 import { SideEffectsNotice } from '../../features/operations/side-effects.js';
 import { QueuePicker } from '../../features/queues/queue-picker.js';
 import { priorityChoices } from '../../features/task-actions/task-actions.js';
-import { formatCount } from '../../ui/format.js';
 import { incompleteTimeText, TimeField } from '../../ui/forms/time-field.js';
 import { guardPageForm, releaseEdits } from '../../ui/forms/unsaved-edits.js';
 import { timeOfField, useZone, zoneName } from '../../ui/time/time.js';

@@ -2,12 +2,13 @@ import { Loader } from '@mantine/core';
 import {
   actionTraits,
   coversEverything,
+  type DeadTaskGroup,
   describeReturning,
   describeSideEffects,
+  formatCount,
+  type OperationPreview,
   unitOf,
   withFixedAges,
-  type DeadTaskGroup,
-  type OperationPreview,
 } from '@spool/contracts';
 import { Link, useNavigate, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -35,7 +36,6 @@ import { ErrorNotice } from '../../features/reads/query-result.js';
 import { describeMatches } from '../../features/search/search-text.js';
 import { EarlierDeadWarning } from '../../features/task-actions/earlier-dead.js';
 import { StatusBadge } from '../../features/tasks/task-status.js';
-import { formatCount } from '../../ui/format.js';
 import { ChoiceFilter } from '../../ui/forms/filters.js';
 import { Page, Section } from '../../ui/page/page.js';
 import type { Column } from '../../ui/tables/columns.js';
@@ -78,13 +78,12 @@ const PreviewQueues = ({ action, queues }: Pick<OperationPreview, 'action' | 'qu
 const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => {
   const { action, eligible, total, notEligible, queues, withoutThread, threadCount, groups = [] } = preview;
   const paused = queues.filter((queue) => queue.paused);
-  const errors = countErrors(preview);
   const returning = describeReturning(preview);
   const nonZero = (name: string, count: number) => count > 0 && { [name]: formatCount(count) };
   const sums = {
     [`would be ${doneWord(action)}`]: formatCount(eligible),
     ...(groups.length > 1 && {
-      errors: `${formatCount(errors.count)}${errors.isAtLeast ? '+' : ''}`,
+      errors: formatCount(countErrors(preview)),
     }),
     ...(unitOf(action) === 'task' && {
       ...nonZero('threads affected', threadCount),
@@ -135,23 +134,9 @@ const Errors = ({ groups = [], messages, headlineSample, total }: OperationPrevi
 };
 
 const newOperationOf = (search: BulkActionSearch, nowMs: number): NewOperation => {
-  const {
-    action = 'restart',
-    ids,
-    thread,
-    error,
-    group,
-    priority,
-    q,
-    to,
-    asOf,
-    first: _first,
-    ...others
-  } = search;
-  const isLater = to === undefined || Date.parse(to) > Date.parse(asOf ?? to);
+  const { action = 'restart', ids, thread, error, group, priority, q, first: _first, ...others } = search;
   const filter = {
     ...others,
-    to: isLater ? asOf : to,
     q: q === undefined ? undefined : withFixedAges(q, nowMs),
     ...groupFilterOf(group),
     threadId: thread,
@@ -276,8 +261,9 @@ const EarlyCount = ({ search }: { readonly search: BulkActionSearch }) => {
 const AwaitedPreview = ({ search }: { readonly search: BulkActionSearch }) => (
   <>
     {counting}
-    {isOnDeadTasks(search.action ?? 'restart') &&
-      (search.ids ?? search.joinId ?? search.asOf) === undefined && <EarlyCount search={search} />}
+    {isOnDeadTasks(search.action ?? 'restart') && (search.ids ?? search.joinId) === undefined && (
+      <EarlyCount search={search} />
+    )}
   </>
 );
 

@@ -1,9 +1,16 @@
 import { TextInput } from '@mantine/core';
-import { actionTraits, describeExcess, isTypedCount, unitOf, type OperationAction } from '@spool/contracts';
+import {
+  actionTraits,
+  counted,
+  describeExcess,
+  formatCount,
+  isTypedCount,
+  type OperationAction,
+  unitOf,
+} from '@spool/contracts';
 import { useState } from 'react';
 import { actionTitle } from '../../features/operations/operation-text.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
-import { formatCount, formatCounted } from '../../ui/format.js';
 
 interface CountProps {
   readonly action: OperationAction;
@@ -46,7 +53,7 @@ export const StartButton = ({
       )}
       <div className="bulk-action-start">
         <ActionButton
-          label={actionTitle(action, formatCounted(count, unitOf(action)))}
+          label={actionTitle(action, counted(count, unitOf(action)))}
           variant="filled"
           disabledReason={disabledReason ?? (mustType && !isTypedCount(typed, count) ? `${request}.` : null)}
           isBusy={isBusy}

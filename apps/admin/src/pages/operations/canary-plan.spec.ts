@@ -22,8 +22,7 @@ it.each([
   expect(describeCanary('5', preview)).toBe(text);
 });
 
-it('has a canary for each of up to 1,000 errors, and counts queues if a replica of 0.11.0 counts no errors', () => {
+it('has a canary for each of up to 1,000 errors', () => {
   expect(hasCanaryPerError(previewOf(1, 1_000))).toBe(true);
   expect(hasCanaryPerError(previewOf(1, 1_001))).toBe(false);
-  expect(hasCanaryPerError(previewOf(1_001, 1_001, false))).toBe(false);
 });

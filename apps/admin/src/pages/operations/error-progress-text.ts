@@ -1,11 +1,12 @@
 import {
   changedCounts,
+  counted,
+  formatCount,
   type OperationDetail,
   type OperationGroup,
   type RetryingTask,
 } from '@spool/contracts';
 import { describeResults, isFinished } from '../../features/operations/operation-text.js';
-import { formatCount, formatCounted } from '../../ui/format.js';
 
 /** What happened to the tasks of one error, and what that leaves. */
 export interface ErrorProgress {
@@ -38,7 +39,7 @@ const isOpen = (group: OperationGroup): boolean => {
 
 const describeFailing = (retrying: readonly RetryingTask[]): string => {
   const attempts = retrying.reduce((sum, { failedAttempts }) => sum + failedAttempts, 0);
-  return `${formatCounted(retrying.length, 'canary task is', 'canary tasks are')} failing: ${formatCounted(attempts, 'failed attempt')} so far`;
+  return `${counted(retrying.length, 'canary task is', 'canary tasks are')} failing: ${counted(attempts, 'failed attempt')} so far`;
 };
 
 const shownHeadline = (group: OperationGroup, operation: OperationDetail): Omit<ErrorProgress, 'notes'> => {
@@ -53,7 +54,7 @@ const shownHeadline = (group: OperationGroup, operation: OperationDetail): Omit<
   if (state === 'canary' && failing.length > 0) return { headline: describeFailing(failing), tone: 'dead' };
   const running = countCanaries(group, 'restarted');
   if (state === 'canary' && !hasEnded)
-    return { headline: `Waiting for ${formatCounted(running, 'canary task')}`, tone: 'plain' };
+    return { headline: `Waiting for ${counted(running, 'canary task')}`, tone: 'plain' };
   if (current !== null)
     return { headline: describeResults(group), tone: current.dead > 0 ? 'dead' : 'plain' };
   if (pending + failed + undone === total)
@@ -87,7 +88,7 @@ export const describeErrorProgress = (group: OperationGroup, operation: Operatio
   ];
   return {
     ...shownHeadline(group, operation),
-    notes: notes.flatMap(([count, one, several]) => (count === 0 ? [] : formatCounted(count, one, several))),
+    notes: notes.flatMap(([count, one, several]) => (count === 0 ? [] : counted(count, one, several))),
   };
 };
 
@@ -96,7 +97,7 @@ export const describeAnyway = ({ wouldPass }: OperationGroup): string => {
   const rest =
     'Spool restarts the remaining tasks without waiting for a canary of this error, even if they die again.';
   if (wouldPass === 0) return rest;
-  const passing = formatCounted(
+  const passing = counted(
     wouldPass,
     'later task will pass a dead task of its thread',
     'later tasks will pass dead tasks of their threads',

@@ -1,4 +1,4 @@
-import { changedCounts, type OperationDetail, type OperationGroup } from '@spool/contracts';
+import { changedCounts, formatCount, type OperationDetail, type OperationGroup } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { IconCheck, IconDots, IconMinus, IconX } from '@tabler/icons-react';
 import { useResumeGroup, useRetryCanaries } from '../../api/operations.js';
@@ -10,7 +10,6 @@ import { errorOfGroup } from '../../features/errors/error-text.js';
 import { isFinished } from '../../features/operations/operation-text.js';
 import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
 import { OutcomeBar } from '../../ui/charts/outcome-bar.js';
-import { formatCount } from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
 import { describeAnyway, describeErrorProgress } from './error-progress-text.js';
 import { currentOutcomes, restartOutcomes } from './operation-progress.js';

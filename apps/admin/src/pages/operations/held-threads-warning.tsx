@@ -1,9 +1,8 @@
-import type { OperationPreview } from '@spool/contracts';
+import { counted, formatCount, type OperationPreview } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { groupFilterOf, type BulkActionSearch } from '../../features/addresses/search.js';
 import { describeWaiting, HeldThreadText, HoldNotice } from '../../features/task-actions/death-hold.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
-import { formatCount, formatCounted } from '../../ui/format.js';
 
 interface HeldThreadsWarningProps {
   readonly held: NonNullable<OperationPreview['heldThreads']>;
@@ -33,7 +32,7 @@ export const HeldThreadsWarning = ({ held: { count, waiting, sample }, search }:
     >
       <p>
         <strong>
-          The deletion leaves {formatCounted(count, 'thread')} held, in which {describeWaiting(waiting)}.
+          The deletion leaves {counted(count, 'thread')} held, in which {describeWaiting(waiting)}.
         </strong>{' '}
         Drop deletes a dead task and lets its thread go on.
       </p>

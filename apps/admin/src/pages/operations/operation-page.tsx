@@ -1,12 +1,14 @@
 import {
   actionTraits,
+  counted,
   describeAllClear,
   describeUndoEffects,
-  unitOf,
+  formatCount,
   type Operation,
   type OperationDetail,
   type OperationFailureCode,
   type RepeatedFailure,
+  unitOf,
 } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useOperation, useOperationCommand, type OperationCommand } from '../../api/operations.js';
@@ -28,7 +30,6 @@ import { PendingNotice } from '../../features/operations/pending-operations.js';
 import { SideEffectsWarning } from '../../features/operations/side-effects.js';
 import { QueryResult } from '../../features/reads/query-result.js';
 import { ActionButton, ConfirmedAction, CopyLink } from '../../ui/buttons/buttons.js';
-import { formatCount, formatCounted } from '../../ui/format.js';
 import { Facts, Page, PageActions, Section } from '../../ui/page/page.js';
 import { countColumn, type Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
@@ -71,12 +72,12 @@ const undoTextsOf = ({ action, done, verified }: Operation) =>
     ? {
         title: 'Undo the restart of tasks that have not started?',
         confirmLabel: 'Undo the restart',
-        text: `Of ${formatCounted(verified.waiting, 'task')} still waiting, those that no worker has taken become dead tasks again, under their old ids. Tasks that have started are unchanged.`,
+        text: `Of ${counted(verified.waiting, 'task')} still waiting, those that no worker has taken become dead tasks again, under their old ids. Tasks that have started are unchanged.`,
       }
     : {
         title: 'Undo the operation?',
         confirmLabel: 'Undo the operation',
-        text: `Of ${formatCounted(done, unitOf(action))}, those that have not changed in the meantime return to their previous state.`,
+        text: `Of ${counted(done, unitOf(action))}, those that have not changed in the meantime return to their previous state.`,
       };
 
 const UndoAction = ({ operation }: OperationProps) => {
@@ -101,7 +102,7 @@ const UndoAction = ({ operation }: OperationProps) => {
       {text}
       {!isFinished(operation) &&
         pending > 0 &&
-        ` ${formatCounted(pending, `pending ${unitOf(action)}`)} will not be ${doneWord(action)}.`}
+        ` ${counted(pending, `pending ${unitOf(action)}`)} will not be ${doneWord(action)}.`}
       <SideEffectsWarning sentences={describeUndoEffects(operation)} />
     </ConfirmedAction>
   );
@@ -110,7 +111,7 @@ const UndoAction = ({ operation }: OperationProps) => {
 const CancelAction = ({ operation }: OperationProps) => {
   const { id, action } = operation;
   const command = useOperationCommand(id);
-  const pending = formatCounted(pendingCount(operation), `pending ${unitOf(action)}`);
+  const pending = counted(pendingCount(operation), `pending ${unitOf(action)}`);
   return (
     <ConfirmedAction
       label="Cancel"
@@ -206,8 +207,8 @@ const OperationFacts = ({ operation }: OperationProps) => {
           Finished: finishedAt !== null && <RelativeTime at={finishedAt} />,
           'Last task ended': awaitsEnds(operation) && verifiedAt !== null && <RelativeTime at={verifiedAt} />,
           Rate: ratePerSecond === null ? 'no limit' : `${formatCount(ratePerSecond)} per second`,
-          Canary: canary !== null && formatCounted(canary, 'task'),
-          'Canary for each error': canaryPerGroup !== undefined && formatCounted(canaryPerGroup, 'task'),
+          Canary: canary !== null && counted(canary, 'task'),
+          'Canary for each error': canaryPerGroup !== undefined && counted(canaryPerGroup, 'task'),
         }}
       />
     </details>

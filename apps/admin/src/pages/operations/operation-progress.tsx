@@ -1,4 +1,4 @@
-import { changedCounts, type CurrentCounts, type Operation } from '@spool/contracts';
+import { changedCounts, type CurrentCounts, formatCount, type Operation } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import {
   actionWords,
@@ -11,7 +11,6 @@ import {
 import { StatusBadge, type TaskStatus } from '../../features/tasks/task-status.js';
 import { useAnnouncement } from '../../ui/announcements.js';
 import { OutcomeBar, type OutcomeCount } from '../../ui/charts/outcome-bar.js';
-import { formatCount } from '../../ui/format.js';
 import './operations.css';
 
 interface OperationProps {

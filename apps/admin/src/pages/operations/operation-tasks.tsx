@@ -1,10 +1,11 @@
 import {
   actionTraits,
-  operationOutcome,
-  unitOf,
+  formatCount,
   type Operation,
+  operationOutcome,
   type OperationOutcome,
   type OperationTask,
+  unitOf,
 } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import { useOperationTasks } from '../../api/operation-tasks.js';
@@ -13,7 +14,6 @@ import { awaitsEnds } from '../../features/operations/operation-text.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { StatusBadge } from '../../features/tasks/task-status.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
-import { formatCount } from '../../ui/format.js';
 import { ChoiceFilter } from '../../ui/forms/filters.js';
 import { Section } from '../../ui/page/page.js';
 import { typeColumnOf, type Column } from '../../ui/tables/columns.js';

@@ -1,11 +1,10 @@
-import type { Operation } from '@spool/contracts';
+import { formatCount, type Operation } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import { useOperations } from '../../api/operations.js';
 import { QueueName } from '../../features/addresses/queue-name.js';
 import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import { doneWord } from '../../features/operations/operation-text.js';
 import { LiveTable } from '../../features/reads/live-table.js';
-import { formatCount } from '../../ui/format.js';
 import { Page } from '../../ui/page/page.js';
 import { ageColumn, countColumn, nameListColumn, type Column } from '../../ui/tables/columns.js';
 import { NameList } from '../../ui/text/name.js';

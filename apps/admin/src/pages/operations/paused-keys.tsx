@@ -1,11 +1,17 @@
 /** A restarted task waits while its key is paused, and a canary then keeps the whole restart waiting. */
 import { Box } from '@mantine/core';
-import { groupBy, limits, type OperationDetail, type OperationPreview } from '@spool/contracts';
+import {
+  counted,
+  formatCount,
+  groupBy,
+  limits,
+  type OperationDetail,
+  type OperationPreview,
+} from '@spool/contracts';
 import { maxReadOverrides, useAllOverrides } from '../../api/overrides.js';
 import { ResumeKeyAction } from '../../features/overrides/override-actions.js';
 import { describeKeyPause } from '../../features/overrides/override-text.js';
 import { AuthoredText } from '../../features/reads/authored-text.js';
-import { formatCount, formatCounted } from '../../ui/format.js';
 import { IsolatedText } from '../../ui/text/text.js';
 
 const shownKeys = 3;
@@ -35,7 +41,7 @@ export const PausedKeysWarning = ({ queues }: Pick<OperationPreview, 'queues'>) 
         <PausedKeysOfQueue key={queue} queue={queue} keys={overrides.map(({ limitKey }) => limitKey)} />
       ))}
       {others > 0 && (
-        <p className="section-text">Keys are also paused in {formatCounted(others, 'other queue')}.</p>
+        <p className="section-text">Keys are also paused in {counted(others, 'other queue')}.</p>
       )}
       {!isWhole && (
         <p className="section-text faint">

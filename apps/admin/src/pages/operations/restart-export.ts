@@ -2,7 +2,6 @@ import type { Operation, OperationOutcome, OperationTask } from '@spool/contract
 import { readWholeList } from '../../api/whole-list.js';
 import { exportCsv, type CsvColumns } from '../../features/changes/csv-export.js';
 import { shortTypeOf } from '../../features/errors/error-text.js';
-import { formatCounted } from '../../ui/format.js';
 import { firstOutcomes, presentOutcomeOf } from './task-outcomes.js';
 
 /** The service reads the errors of the tasks only on request. */
@@ -26,7 +25,6 @@ export const exportRestart = (
   { id, total }: Operation,
   outcome: OperationOutcome | undefined,
 ): Promise<void> => {
-  let fromOlderReplicas = 0;
   async function* read(signal: AbortSignal) {
     let count = 0;
     const pages = readWholeList(
@@ -35,7 +33,6 @@ export const exportRestart = (
     );
     for await (const tasks of pages) {
       count += tasks.length;
-      fromOlderReplicas += tasks.filter((task) => task.id !== null && task.current === undefined).length;
       yield tasks;
     }
     // The retention deletes the tasks of an old operation before the operation itself.
@@ -48,9 +45,5 @@ export const exportRestart = (
     columns,
     read,
     total: outcome === undefined ? total : undefined,
-    describeGaps: () =>
-      fromOlderReplicas === 0
-        ? null
-        : `An older replica listed ${formatCounted(fromOlderReplicas, 'task')} without type, error and present outcome. Export again after the upgrade.`,
   });
 };

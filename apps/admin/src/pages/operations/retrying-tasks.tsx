@@ -1,8 +1,7 @@
 /** The parts of an operation's page about restarted tasks that fail and are retried. */
-import type { OperationDetail, RetryingTask } from '@spool/contracts';
+import { counted, formatCount, type OperationDetail, type RetryingTask } from '@spool/contracts';
 import { taskColumn } from '../../features/addresses/links.js';
 import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
-import { formatCount, formatCounted } from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
 import type { Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
@@ -61,6 +60,6 @@ export const RetryingNotice = ({ operation: { retrying = [], current } }: Operat
   retrying.length > 0 && (
     <strong>
       {retrying.length < (current?.waiting ?? 0) && 'At least '}
-      {formatCounted(retrying.length, 'restarted task is', 'restarted tasks are')} failing.{' '}
+      {counted(retrying.length, 'restarted task is', 'restarted tasks are')} failing.{' '}
     </strong>
   );

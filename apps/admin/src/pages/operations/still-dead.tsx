@@ -1,5 +1,6 @@
 /** The dead tasks that a restart leaves, its own and similar ones, with the buttons that restart them. */
 import {
+  counted,
   describeOtherDead,
   describeUnoffered,
   limits,
@@ -13,7 +14,6 @@ import { showFailure } from '../../features/changes/toasts.js';
 import { isFinished } from '../../features/operations/operation-text.js';
 import { PendingNotice } from '../../features/operations/pending-operations.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
-import { formatCounted } from '../../ui/format.js';
 import { RelativeTime } from '../../ui/time/time.js';
 import { PreviewedErrors } from './previewed-errors.js';
 
@@ -72,12 +72,12 @@ const OwnDead = ({ operation, allIds }: DeadListProps) => {
   const isAtRest = isFinished(operation) ? undo !== 'running' : state === 'paused' && groups === undefined;
   if (current === undefined || deadIds.length === 0 || !isAtRest) return null;
   const { dead, unchecked } = current;
-  const tasks = formatCounted(deadIds.length, 'task');
+  const tasks = counted(deadIds.length, 'task');
   return (
     <div className="still-dead">
       <strong>
         {unchecked > 0 && 'At least '}
-        {formatCounted(dead, 'task is', 'tasks are')} still dead.
+        {counted(dead, 'task is', 'tasks are')} still dead.
       </strong>
       {allIds === null && (
         <RestartRest
@@ -111,11 +111,7 @@ const OtherDead = ({ operation, allIds }: DeadListProps) => {
         <strong aria-live="polite">{describeOtherDead(otherDead)}</strong>
         {/* While this restart is stopped, its error may not be fixed, and a second restart would stop too. */}
         {ids.length === count && isFinished(operation) ? (
-          <RestartRest
-            operation={operation}
-            label={`Restart ${formatCounted(count, 'similar task')}`}
-            ids={ids}
-          />
+          <RestartRest operation={operation} label={`Restart ${counted(count, 'similar task')}`} ids={ids} />
         ) : (
           <ActionButton
             label="Preview their restart"
@@ -126,7 +122,7 @@ const OtherDead = ({ operation, allIds }: DeadListProps) => {
         {allIds !== null && (
           <RestartRest
             operation={operation}
-            label={`Restart all ${formatCounted(allIds.length, 'task')}`}
+            label={`Restart all ${counted(allIds.length, 'task')}`}
             ids={allIds}
             isSecondChoice
           />

@@ -40,7 +40,7 @@ const currentOutcomes: Readonly<Record<CurrentOutcome, ShownOutcome>> = {
   unchecked: { label: 'not looked up', status: 'paused', meaning: 'It was restarted too often to follow.' },
 };
 
-/** The present outcome of a restarted task. Null if an older replica sent only a first outcome that may be outdated. */
+/** The present outcome of a restarted task. Null if the caller may not see the task, and its first outcome may be outdated. */
 export const presentOutcomeOf = ({ current, outcome }: OperationTask): ShownOutcome | null => {
   if (current !== undefined) return currentOutcomes[current.outcome];
   return outcome === 'passed' ? currentOutcomes.completed : null;

@@ -1,11 +1,10 @@
-import type { HealthProblems } from '@spool/contracts';
+import { counted, formatCount, type HealthProblems } from '@spool/contracts';
 import { useState, type CSSProperties } from 'react';
 import { useQueueNames } from '../../api/queue-names.js';
 import { QueueName } from '../../features/addresses/queue-name.js';
 import { countProblems, describeQueues, listedQueuesOf } from '../../features/problems/problem-count.js';
 import { FailingChannelList, WriteOutages } from '../../features/problems/problem-list.js';
 import { StatusIcon } from '../../features/tasks/task-status.js';
-import { formatCount, formatCounted } from '../../ui/format.js';
 import { NameList } from '../../ui/text/name.js';
 import { TroubledQueue } from './troubled-queue.js';
 import './health-summary.css';
@@ -64,7 +63,7 @@ export const HealthSummary = ({ problems }: { readonly problems: HealthProblems 
         )}
         {more > 0 && (
           <span className="faint">
-            {formatCounted(more, 'problem is', 'problems are')} listed only on the pages of the queues.
+            {counted(more, 'problem is', 'problems are')} listed only on the pages of the queues.
           </span>
         )}
       </footer>

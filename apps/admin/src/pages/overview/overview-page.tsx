@@ -1,4 +1,4 @@
-import type { Queue, ThreadStripPage } from '@spool/contracts';
+import { formatCount, type Queue, type ThreadStripPage } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { useTopErrorGroups } from '../../api/dead-tasks.js';
 import { useProblems, useRecentErrors } from '../../api/monitoring.js';
@@ -9,7 +9,6 @@ import { FactSkeletons, PartResult, PartUnknown, QueryResult } from '../../featu
 import { oldestReadyOf } from '../../features/statistics/oldest-ready.js';
 import { StatisticsSection, TaskCountTiles } from '../../features/statistics/statistics.js';
 import { StripList } from '../../features/threads/strip-list.js';
-import { formatCount } from '../../ui/format.js';
 import { Page, Section } from '../../ui/page/page.js';
 import { ErrorsSection, readGroups } from './errors-section.js';
 import { useFirstSteps } from './first-steps-progress.js';

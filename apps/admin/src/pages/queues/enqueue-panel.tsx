@@ -3,14 +3,15 @@ import { JsonText } from '@spool/client';
 import {
   dedupKey,
   defaultPriority,
+  formatCount,
   limitKey,
   limits,
   priorityText,
+  type Queue,
   tags,
+  type TaskDetail,
   taskType,
   threadId,
-  type Queue,
-  type TaskDetail,
 } from '@spool/contracts';
 import { z } from 'zod';
 import { useEnqueue, useTask } from '../../api/tasks.js';
@@ -20,7 +21,7 @@ import { showSuccess } from '../../features/changes/toasts.js';
 import { QueryResult } from '../../features/reads/query-result.js';
 import { priorityChoices } from '../../features/task-actions/task-actions.js';
 import { findPayloadIssue } from '../../features/tasks/payload-issue.js';
-import { formatCount, formatExactDuration } from '../../ui/format.js';
+import { formatExactDuration } from '../../ui/format.js';
 import { optionalDuration } from '../../ui/forms/field-values.js';
 import { afterSave } from '../../ui/forms/unsaved-edits.js';
 import { SidePanel } from '../../ui/page/page.js';

@@ -1,6 +1,5 @@
-import type { KeyOverride } from '@spool/contracts';
+import { counted, type KeyOverride } from '@spool/contracts';
 import { StatusBadge } from '../../features/tasks/task-status.js';
-import { formatCounted } from '../../ui/format.js';
 import { showMarks } from '../../ui/text/direction-marks.js';
 import { NameList, Neighbours } from '../../ui/text/name.js';
 import { cutAmong } from '../../ui/text/short-names.js';
@@ -22,7 +21,7 @@ export const PausedKeysBadge = ({ queue, items, isWhole }: ReadOverrides & { rea
   const names = `${keys.slice(0, namedKeys).join(', ')}${keys.length > namedKeys ? ', …' : ''}`;
   return (
     <span className="paused-keys" title={showMarks(`Paused keys: ${names}`)}>
-      <StatusBadge status="paused" label={`${bound}${formatCounted(keys.length, 'key')} paused`} />
+      <StatusBadge status="paused" label={`${bound}${counted(keys.length, 'key')} paused`} />
       <span className="faint">
         <Neighbours value={cutAmong(keys)}>
           <NameList names={keys.slice(0, namedKeys)} />

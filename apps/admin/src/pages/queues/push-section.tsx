@@ -1,5 +1,5 @@
 import { Button, Group, Modal } from '@mantine/core';
-import type { PushSecret, QueuePush } from '@spool/contracts';
+import { formatCount, type PushSecret, type QueuePush } from '@spool/contracts';
 import { useProblems } from '../../api/monitoring.js';
 import { usePushSecret, useRemovePush } from '../../api/push.js';
 import { useMissingPermission, useSession } from '../../api/session.js';
@@ -7,7 +7,7 @@ import { PreviousSecret, RotateSecret } from '../../features/changes/signing-sec
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { ActionMenu } from '../../ui/buttons/action-menu.js';
 import { ActionButton, ConfirmedAction, CopyText, DialogAction } from '../../ui/buttons/buttons.js';
-import { formatCount, formatExactDuration } from '../../ui/format.js';
+import { formatExactDuration } from '../../ui/format.js';
 import { Facts, PageActions, Section } from '../../ui/page/page.js';
 import { IsolatedText, UntrustedBlock } from '../../ui/text/text.js';
 import { PushResponses } from './push-responses.js';

@@ -1,11 +1,10 @@
 import { Textarea } from '@mantine/core';
-import type { PushTest } from '@spool/contracts';
+import { formatCount, type PushTest } from '@spool/contracts';
 import { useState } from 'react';
 import { useTestPush } from '../../api/push.js';
 import { ErrorCause } from '../../features/errors/error-cause.js';
 import { describeError } from '../../features/reads/query-result.js';
 import { DialogForm } from '../../ui/buttons/buttons.js';
-import { formatCount } from '../../ui/format.js';
 import { releaseEdits } from '../../ui/forms/unsaved-edits.js';
 import { UntrustedBlock } from '../../ui/text/text.js';
 

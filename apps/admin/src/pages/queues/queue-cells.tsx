@@ -1,9 +1,8 @@
 /** The cells of the list of queues that show more than the queue itself has. */
-import type { HealthProblems } from '@spool/contracts';
+import { formatCount, type HealthProblems } from '@spool/contracts';
 import { createContext, use } from 'react';
 import { useProblemsBeyond, useQueueActivity, type FirstActivity } from '../../api/monitoring.js';
 import { DepthSparkline } from '../../features/statistics/statistics.js';
-import { formatCount } from '../../ui/format.js';
 import { Count, Dash } from '../../ui/text/text.js';
 import { PausedKeysBadge, type ReadOverrides } from './paused-keys-badge.js';
 import { ProblemBadge } from './problem-badge.js';

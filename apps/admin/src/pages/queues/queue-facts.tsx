@@ -1,7 +1,7 @@
-import type { Queue, QueueBreaker, QueueDetail } from '@spool/contracts';
+import { formatCount, type Queue, type QueueBreaker, type QueueDetail } from '@spool/contracts';
 import { QueueLink } from '../../features/addresses/links.js';
 import { describeRate } from '../../features/queues/limit-values.js';
-import { formatCount, formatExactDuration } from '../../ui/format.js';
+import { formatExactDuration } from '../../ui/format.js';
 import { Facts, Section } from '../../ui/page/page.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import { RelativeTime } from '../../ui/time/time.js';

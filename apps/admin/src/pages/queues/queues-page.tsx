@@ -1,4 +1,4 @@
-import type { Queue } from '@spool/contracts';
+import { formatCount, type Queue } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useMemo } from 'react';
 import { useFirstActivity, useProblems } from '../../api/monitoring.js';
@@ -12,7 +12,6 @@ import { LiveTable } from '../../features/reads/live-table.js';
 import { PartUnknown } from '../../features/reads/query-result.js';
 import { phaseMeanings, StatusBadge } from '../../features/tasks/task-status.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
-import { formatCount } from '../../ui/format.js';
 import { ChoiceFilter, TextFilter } from '../../ui/forms/filters.js';
 import { Page, PageActions } from '../../ui/page/page.js';
 import { actionsColumn, countColumn, timeColumn, type Column } from '../../ui/tables/columns.js';

@@ -1,5 +1,5 @@
 import { TextInput, type ButtonProps } from '@mantine/core';
-import { limits, type Schedule, type ScheduleRun } from '@spool/contracts';
+import { counted, limits, type Schedule, type ScheduleRun } from '@spool/contracts';
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import {
@@ -21,7 +21,7 @@ import { describeError, QueryResult } from '../../features/reads/query-result.js
 import { StatusBadge } from '../../features/tasks/task-status.js';
 import { ActionMenu } from '../../ui/buttons/action-menu.js';
 import { ActionButton, ConfirmedAction, DialogAction, DialogForm } from '../../ui/buttons/buttons.js';
-import { formatCounted, formatExactDuration, formatTime, fromDateField } from '../../ui/format.js';
+import { formatExactDuration, formatTime, fromDateField } from '../../ui/format.js';
 import { Facts, Page, PageActions, Section } from '../../ui/page/page.js';
 import { timeColumn, type Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
@@ -61,8 +61,8 @@ export const SchedulePauseControl = ({
 const BackfillPlan = ({ runs }: { readonly runs: readonly ScheduleRun[] }) => (
   <>
     <p className="dialog-text">
-      {formatCounted(runs.filter(({ taskId }) => taskId === null).length, 'task')} will be enqueued. A time
-      that already has a task does not get a second task.
+      {counted(runs.filter(({ taskId }) => taskId === null).length, 'task')} will be enqueued. A time that
+      already has a task does not get a second task.
     </p>
     <ul className="backfill-times">
       {runs.map(({ dueAt, taskId }) => (
@@ -90,7 +90,7 @@ const BackfillForm = ({ schedule: { name }, onClose }: ScheduleProps & { readonl
     if (planned === undefined) return preview.run(range);
     backfill.run(range, {
       onSuccess: onClose,
-      notify: ({ runs }) => showSuccess(`Backfilled ${formatCounted(runs.length, 'run')} of ${name}`),
+      notify: ({ runs }) => showSuccess(`Backfilled ${counted(runs.length, 'run')} of ${name}`),
       notifyFailure: (error) => showFailure(`${name} was not backfilled`, error),
     });
   };

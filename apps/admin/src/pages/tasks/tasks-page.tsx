@@ -1,4 +1,11 @@
-import { compileFilter, formatFilter, parseFilter, type FoundTask, type TaskSummary } from '@spool/contracts';
+import {
+  compileFilter,
+  counted,
+  formatFilter,
+  type FoundTask,
+  parseFilter,
+  type TaskSummary,
+} from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useEffect } from 'react';
 import type { LiveList } from '../../api/live/live-list.js';
@@ -13,7 +20,6 @@ import { RetryNowAction } from '../../features/task-actions/retry-now.js';
 import { TaskPanel } from '../../features/task-details/task-view.js';
 import { hasFailed, taskColumns } from '../../features/tasks/task-columns.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
-import { formatCounted } from '../../ui/format.js';
 import { Page, PageActions } from '../../ui/page/page.js';
 import { useSelectionAnnouncement } from '../../ui/selection-announcement.js';
 import { useSelection, type Selection } from '../../ui/tables/selection.js';
@@ -61,7 +67,7 @@ interface SelectionBarProps {
 const SelectionBar = ({ selection }: SelectionBarProps) =>
   selection.keys.length > 0 && (
     <div className="selection-bar" role="toolbar" aria-label="Selected tasks">
-      <span>{formatCounted(selection.keys.length, 'task')} selected</span>
+      <span>{counted(selection.keys.length, 'task')} selected</span>
       <RetryNowAction ids={selection.keys} onRetried={selection.clear} />
       <ActionButton label="Clear" variant="subtle" onClick={selection.clear} />
     </div>
@@ -75,7 +81,7 @@ interface TaskListProps {
 
 const TaskList = ({ list, search: { q, open }, onOpen }: TaskListProps) => {
   const selection = useSelection(list, { q });
-  useSelectionAnnouncement(selection.keys.length, formatCounted(selection.keys.length, 'task'));
+  useSelectionAnnouncement(selection.keys.length, counted(selection.keys.length, 'task'));
   const filter = compileFilter(q ?? '');
   if (filter.issues.length > 0)
     return <FilterIssues messages={filter.issues.map(({ message }) => message)} />;

@@ -1,7 +1,6 @@
-import type { TaskSummary } from '@spool/contracts';
+import type { QueueNameList, TaskSummary } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
-import { threadScopes } from '../../api/earlier-dead.js';
-import { useNamedQueues, type QueueNames } from '../../api/queue-names.js';
+import { useNamedQueues } from '../../api/queue-names.js';
 import { useKeptTasks, type ThreadKey } from '../../api/threads.js';
 import { queueColumn, taskColumn, TaskLink } from '../../features/addresses/links.js';
 import { LiveTable } from '../../features/reads/live-table.js';
@@ -51,23 +50,10 @@ interface ThreadProps {
   readonly thread: ThreadKey;
 }
 
-/** Looks up the scope of a queue's threads. Only a queue that the names may lack costs a read. */
-const scopesAmong = ({ items, isPartial }: QueueNames) => {
-  const scopes = new Map(items.map(({ name, threadScope }) => [name, threadScope]));
-  const readScope = threadScopes();
-  return async (queue: string | undefined): Promise<string | null> => {
-    if (queue === undefined) return null;
-    if (isPartial === true && !scopes.has(queue)) return await readScope(queue);
-    return scopes.get(queue) === 'queue' ? queue : null;
-  };
-};
-
-const KeptTasks = ({ thread, queues }: ThreadProps & { readonly queues: QueueNames }) => {
-  const scopeOf = scopesAmong(queues);
-  const list = useKeptTasks(
-    thread,
-    async ({ queue }) => (await scopeOf(queue)) === (await scopeOf(thread.queue)),
-  );
+const KeptTasks = ({ thread, queues }: ThreadProps & { readonly queues: QueueNameList }) => {
+  const scopes = new Map(queues.items.map(({ name, threadScope }) => [name, threadScope]));
+  const scopeOf = (queue = ''): string | null => (scopes.get(queue) === 'queue' ? queue : null);
+  const list = useKeptTasks(thread, ({ queue }) => scopeOf(queue) === scopeOf(thread.queue));
   return (
     <Section
       title="Tasks, newest first"

@@ -1,5 +1,5 @@
 import type { ThreadView } from '@spool/client';
-import { formatFilterPart } from '@spool/contracts';
+import { counted, formatFilterPart } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useMemo, type ReactNode } from 'react';
 import type { LiveList } from '../../api/live/live-list.js';
@@ -22,7 +22,6 @@ import { TaskBadge } from '../../features/tasks/task-status.js';
 import { HistorySection } from '../../features/threads/history-section.js';
 import { threadTaskRows, type ThreadTaskRow } from '../../features/threads/thread-text.js';
 import type { TimeSpan } from '../../ui/charts/time-axis.js';
-import { formatCounted } from '../../ui/format.js';
 import { Page, PageActions, Section } from '../../ui/page/page.js';
 import { actionsColumn, typeColumnOf, type Column } from '../../ui/tables/columns.js';
 import { RelativeTime, useNow } from '../../ui/time/time.js';
@@ -162,7 +161,7 @@ const ThreadTasks = ({
         <div className="thread-links">
           {deadCount > 0 && (
             <Link to="/dlq" search={{ thread: thread.threadId, queue: scope ?? undefined }}>
-              {formatCounted(deadCount, 'dead task')} of this thread
+              {counted(deadCount, 'dead task')} of this thread
             </Link>
           )}
           <Link to="/tasks" search={{ q: formatFilterPart({ key: 'thread', value: thread.threadId }) }}>
@@ -237,7 +236,7 @@ const ThreadStripPart = ({ thread, query, live }: ThreadStripProps) => {
 
 const Scope = ({ thread: { size, queue } }: ThreadProps) => (
   <span className="faint">
-    {formatCounted(size, 'task')} waiting or running
+    {counted(size, 'task')} waiting or running
     {queue !== null && ' in queue '}
     {queue !== null && <QueueLink queue={queue} />}
   </span>

@@ -1,5 +1,11 @@
 import { Button } from '@mantine/core';
-import { limits, type HeldThread, type ThreadStripPage, type ThreadSummary } from '@spool/contracts';
+import {
+  formatCount,
+  type HeldThread,
+  limits,
+  type ThreadStripPage,
+  type ThreadSummary,
+} from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import { useHeldThreads, useLargestThreads, useThreadStrips } from '../../api/threads.js';
 import { threadColumn } from '../../features/addresses/links.js';
@@ -11,7 +17,6 @@ import { LiveTable } from '../../features/reads/live-table.js';
 import { ErrorNotice, FactSkeletons, StaleNotice } from '../../features/reads/query-result.js';
 import { StripList } from '../../features/threads/strip-list.js';
 import { ThreadMeaning } from '../../features/threads/thread-meaning.js';
-import { formatCount } from '../../ui/format.js';
 import { TextFilter } from '../../ui/forms/filters.js';
 import { Page, PageActions } from '../../ui/page/page.js';
 import { ageColumn, countColumn, timeColumn, type Column } from '../../ui/tables/columns.js';
@@ -88,7 +93,7 @@ const HeldThreads = ({ queue }: ThreadsSearch) => (
 const views = ['active', 'stuck', 'running', 'held', 'all', 'largest'] as const;
 type View = (typeof views)[number];
 
-/** Without `show`, an order or a prefix searches all threads, as the palette and the links of 0.5.0 expect. */
+/** Without `show`, an order or a prefix searches all threads, as the palette expects. */
 const viewOf = ({ show, sort, prefix }: ThreadsSearch): View => {
   if (show !== undefined) return show;
   if (sort === 'size') return 'largest';

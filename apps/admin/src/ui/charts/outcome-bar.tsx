@@ -1,4 +1,4 @@
-import { formatCount } from '../format.js';
+import { formatCount } from '@spool/contracts';
 import './outcome-bar.css';
 
 /** The number of tasks with the same outcome. */

@@ -1,5 +1,6 @@
+import { formatCount } from '@spool/contracts';
 import { useRef, useState, type PointerEvent } from 'react';
-import { formatCount, formatPreciseDuration } from '../format.js';
+import { formatPreciseDuration } from '../format.js';
 import { IsolatedText } from '../text/text.js';
 import { useZone, zoneName } from '../time/time.js';
 import {

@@ -6,7 +6,7 @@ import { useState } from 'react';
 export const useReason = () => {
   const [text, setText] = useState('');
   return {
-    /** The members for a request. There are none without a reason, because an older replica may refuse the member. */
+    /** The members for a request. There are none without a reason. */
     members: text.trim() === '' ? {} : { reason: text.trim() },
     clear: () => setText(''),
     field: (

@@ -1,8 +1,8 @@
 import { Button, Group, SegmentedControl } from '@mantine/core';
 import { JsonText } from '@spool/client';
+import { formatCount } from '@spool/contracts';
 import { useMemo, useState, type ReactNode } from 'react';
 import { CopyText } from '../buttons/buttons.js';
-import { formatCount } from '../format.js';
 import { UntrustedBlock, VisibleText } from './text.js';
 import './json-view.css';
 

@@ -1,5 +1,5 @@
+import { formatCount } from '@spool/contracts';
 import type { ReactNode } from 'react';
-import { formatCount } from '../format.js';
 import { codePoint, directionMark, showMarks } from './direction-marks.js';
 import './text.css';
 
