@@ -2,7 +2,7 @@ import { ConfigError, readDatabaseConfig } from './config/config.js';
 import { type DatabaseServer, databaseServerOf } from './database/data-source.js';
 import { Database, withDatabase } from './database/database.js';
 import type { MigrationLog } from './database/migration-log.js';
-import { baselineMigrations } from './database/migrations/oceanbase-baseline.js';
+import { migrations } from './database/migrations/index.js';
 import type { Sql } from './database/pipelined-session.js';
 import { underMigrationLock } from './database/prepare-database.js';
 import { migrateDown, migrateUp } from './database/run-migrations.js';
@@ -17,9 +17,6 @@ import { messageOf } from './shared/error-message.js';
  */
 const exitCodes = { matches: 0, differs: 1, failed: 2 } as const;
 const usage = 'Usage: spool migrate status | up | down [--dry-run]';
-
-/** The first migrations create the tables that hold all data, so they are never reverted. */
-const irreversibleMigrations = 2;
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -61,12 +58,11 @@ const readRevertible = async (sql: Sql): Promise<string> => {
     throw new ConfigError(
       `A newer version of Spool added these migrations. Use that version to revert them first: ${newer.join(', ')}.`,
     );
-  if (newest === undefined || applied.length <= irreversibleMigrations)
-    throw new ConfigError(
-      'The first migrations are not reverted, since their tables hold all data: drop the database instead.',
-    );
-  if (sql.serverKind === 'oceanbase' && applied.length <= baselineMigrations.length)
-    throw new ConfigError('This is the first schema of OceanBase, and no older version of Spool runs on it.');
+  if (
+    newest === undefined ||
+    !migrations.some(({ name, prototype }) => name === newest && 'down' in prototype)
+  )
+    throw new ConfigError('No migration is left that can be reverted. To go further back, restore a backup.');
   return newest;
 };
 

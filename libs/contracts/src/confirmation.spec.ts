@@ -24,26 +24,21 @@ it('Ages become times that stay within those of the search', () => {
   );
 });
 
-describe('Beside a replica that does not know maxCount, a confirmed operation', () => {
-  const olderReplica = (eligible) => ({
-    preview: async () => ({ eligible }),
-    create: async (request) => {
-      const given = { '/maxCount': request.maxCount, '/first': request.first, '/filter/q': request.filter.q };
-      const errors = Object.keys(given).flatMap((path) =>
-        given[path] === undefined ? [] : { path, message: '' },
-      );
-      if (errors.length > 0) throw Object.assign(new Error('unknown'), { code: 'validation_failed', errors });
-      return 'created';
-    },
+describe('A confirmed operation', () => {
+  const refusing = (code, path) => ({
+    create: () =>
+      Promise.reject(Object.assign(new Error('refused'), { code, errors: [{ path, message: '' }] })),
   });
   const request = { action: 'restart', filter: {}, maxCount: 3 };
 
-  it('starts only if a new preview is no larger', async () => {
-    expect(await createConfirmed(olderReplica(3), request)).toBe('created');
-    expect(await createConfirmed(olderReplica(4), request)).toBeNull();
+  it('resolves to null if it would select more', async () => {
+    expect(await createConfirmed(refusing('conflict', '/maxCount'), request)).toBeNull();
   });
 
-  it.each([{ first: 3 }, { filter: { q: 'error:x' } }])('never goes without %j', async (part) => {
-    await expect(createConfirmed(olderReplica(3), { ...request, ...part })).rejects.toThrow('unknown');
+  it.each([
+    ['conflict', '/first'],
+    ['validation_failed', '/maxCount'],
+  ])('throws %s of %s', async (code, path) => {
+    await expect(createConfirmed(refusing(code, path), request)).rejects.toThrow('refused');
   });
 });

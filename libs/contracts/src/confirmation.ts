@@ -1,4 +1,5 @@
 /** How the console and the command line confirm an operation, so that it does no more than its preview said. */
+import { counted } from './counts.js';
 import { limits } from './limits.js';
 import type { OperationPreview } from './operation-preview.js';
 import { actionTraits, coversEverything, type OperationAction, unitOf } from './operation.js';
@@ -27,41 +28,27 @@ export const isTypedCount = (typed: string, count: number): boolean =>
 export const describeReturning = ({ mayReturn = 0 }: Pick<OperationPreview, 'mayReturn'>): string | null =>
   mayReturn === 0
     ? null
-    : `That includes ${mayReturn.toLocaleString('en')} ${mayReturn === 1 ? 'task that is' : 'tasks that are'} running or being retried. Such a task is changed only if it matches when the operation starts.`;
+    : `That includes ${counted(mayReturn, 'task that is', 'tasks that are')} running or being retried. Such a task is changed only if it matches when the operation starts.`;
 
 export const describeExcess = (action: OperationAction, maxCount: number): string =>
-  `The filter now selects more than the confirmed ${maxCount.toLocaleString('en')} ${unitOf(action)}${maxCount === 1 ? '' : 's'}. Nothing was changed.`;
+  `The filter now selects more than the confirmed ${counted(maxCount, unitOf(action))}. Nothing was changed.`;
 
 const issuesOfProblem = problem.pick({ code: true, errors: true });
 
-/** The code of a problem that is about `maxCount` and nothing else. */
-const refusalOfMax = (error: unknown): string | undefined => {
+const exceedsMax = (error: unknown): boolean => {
   const { code, errors = [] } = issuesOfProblem.safeParse(error).data ?? {};
-  return errors.length === 1 && errors[0]?.path === '/maxCount' ? code : undefined;
+  return code === 'conflict' && errors.length === 1 && errors[0]?.path === '/maxCount';
 };
 
 /** Creates an operation. Resolves to null, and changes nothing, if it would select more than its `maxCount`. */
 export const createConfirmed = async <Request extends Planned, Created>(
-  operations: {
-    create(request: Request, options: { timeoutMs: number }): Promise<Created>;
-    preview(
-      request: Request,
-      query: { limit: number },
-      options: { timeoutMs: number },
-    ): Promise<OperationPreview>;
-  },
+  operations: { create(request: Request, options: { timeoutMs: number }): Promise<Created> },
   request: Request,
 ): Promise<Created | null> => {
-  const options = { timeoutMs: selectionTimeoutMs };
   try {
-    return await operations.create(request, options);
+    return await operations.create(request, { timeoutMs: selectionTimeoutMs });
   } catch (error) {
-    const code = refusalOfMax(error);
-    if (code === 'conflict') return null;
-    if (code !== 'validation_failed') throw error;
+    if (exceedsMax(error)) return null;
+    throw error;
   }
-  // A replica of 0.4.0 does not know the field, so a new preview stands in for its check.
-  const unbounded = { ...request, maxCount: undefined };
-  const { eligible } = await operations.preview(unbounded, { limit: 1 }, options);
-  return eligible > (request.maxCount ?? 0) ? null : await operations.create(unbounded, options);
 };

@@ -182,7 +182,7 @@ export const deadTaskGroup = z.object({
   sampleTaskId: taskId,
   rootCause: rootCause
     .optional()
-    .describe('That of the sample task. A group from release 0.4.0 or earlier has none.'),
+    .describe('That of the sample task. A group that mixes several causes has none.'),
   headline,
   sharedText,
   deathsPerHour: z

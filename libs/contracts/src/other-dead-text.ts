@@ -1,8 +1,6 @@
 /** The words for the dead tasks that a restart did not cover. The console and the command line share them. */
+import { counted } from './counts.js';
 import type { OperationDetail, OtherDeadTasks } from './operation.js';
-
-const counted = (count: number, one: string, several: string): string =>
-  `${count.toLocaleString('en')} ${count === 1 ? one : several}`;
 
 const holdingText = (tasks: number, threads: number, isLowerBound: boolean): string =>
   threads === 0

@@ -2,7 +2,6 @@ import { z } from 'zod';
 import { limits } from './limits.js';
 import { pageOf } from './paging.js';
 import { queuePush, queuePushRequest } from './push.js';
-import { withOptionalNewSettings } from './queue-generations.js';
 import { listQuery, noMembers, route } from './route.js';
 import { orDefault, orUnset, queueName, wholeNumber } from './scalars.js';
 import { patchShapeOf } from './schema-members.js';
@@ -315,7 +314,7 @@ export type QueueCounts = z.infer<typeof queueCounts>;
 /** A queue: its configuration, whether it is paused, and its counts. */
 export const queue = z.object({
   name: queueName,
-  ...withOptionalNewSettings(queueConfiguration.shape),
+  ...queueConfiguration.shape,
   retention: retention.in.required({ deadMs: true }).prefault({ deadMs: defaultDeadMs }),
   push: queuePush.nullable().default(null),
   paused: z.boolean(),

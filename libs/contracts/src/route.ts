@@ -77,6 +77,7 @@ export const auditAction = z.enum([
   'alert-channel.test',
   'alert-silence.create',
   'alert-silence.delete',
+  // Spool writes this action no more, but stored entries have it.
   'schema.raise-floor',
   'database.change-server',
   'database.lose-commits',

@@ -169,9 +169,8 @@ const compileAttempts = (value: string): CompiledPart => {
   return { values: sign.startsWith('>') ? { minAttempts: count + step } : { maxAttempts: count - step } };
 };
 
-/** Links and saved views of version 0.1.0 have `done`. */
 const compileState = (value: string): CompiledPart => {
-  const values = filterStates.get(value === 'done' ? 'completed' : value);
+  const values = filterStates.get(value);
   return values === undefined
     ? { issue: `A state is one of ${[...filterStates.keys()].join(', ')}.` }
     : { values };

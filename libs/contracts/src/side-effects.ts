@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { counted } from './counts.js';
 import { joinId, taskId } from './scalars.js';
 
 const count = z.int().min(1);
@@ -48,9 +49,6 @@ export const sideEffects = z.object({
     .describe('For `erase`: the schedules whose tasks match. They stay. `sample` has up to ten names.'),
 });
 export type SideEffects = z.infer<typeof sideEffects>;
-
-const counted = (number: number, noun: string): string =>
-  `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
 
 const listed = (some: { readonly count: number; readonly sample: readonly string[] }): string =>
   `${some.sample.join(', ')}${some.count > some.sample.length ? ', …' : ''}`;

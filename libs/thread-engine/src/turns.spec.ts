@@ -343,7 +343,6 @@ describe('L9: a brief note', () => {
     ['keeps two slots for a poll of two tasks', { asked: 2 }, {}, ['a', 'b']],
     ['keeps the next slot while a task holds the first key', { asked: 1 }, { '': 1, a: 1 }, ['b']],
     ['keeps every slot for more urgent tasks', { priority: 4 }, {}, ['a', 'b', 'c']],
-    ['of 0.9.0 keeps every slot', { asked: undefined }, {}, ['a', 'b', 'c']],
   ])('%s', (_, more, running, kept) => {
     const keys = ['a', 'b', 'c'];
     const room = roomOf(

@@ -27,7 +27,7 @@ interface Entry {
   readonly untilMs: number;
   /** Set in a note of workers that poll without a wait. Only their next refusal extends such a note. */
   readonly isBrief?: true;
-  /** How many tasks the workers of a brief note have asked for. Replicas of 0.9.0 do not write this number. */
+  /** How many tasks the workers of a brief note have asked for. */
   readonly asked?: number;
 }
 

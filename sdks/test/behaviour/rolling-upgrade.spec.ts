@@ -55,7 +55,10 @@ describe('A rolling upgrade from the last release', () => {
       const starting = startService(tree, old).finally(() => (upgrade.hasStarted = true));
       while (!upgrade.hasStarted) await enqueue(old).then(() => work(old));
       next = await starting;
-      for (let round = 0; round < 30; round += 1) await enqueue(old).then(() => enqueue(next));
+      for (let round = 0; round < 30; round += 1) {
+        await enqueue(old);
+        await enqueue(next);
+      }
       await until('all tasks', async () => {
         await Promise.all([work(old), work(next)]);
         return completed.length >= sent.length;

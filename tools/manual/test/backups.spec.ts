@@ -9,12 +9,11 @@ import { findProgram } from '@spool/test-bed/machine.js';
 import { createConnection, type RowDataPacket } from 'mysql2/promise';
 import { readConfig } from '@spool/api/config/config.js';
 import { createApplication } from '@spool/api/create-application.js';
-import { migrations } from '@spool/api/database/migrations/index.js';
 import { generateApiKey, writeApiKey } from '@spool/api/shared/credentials.js';
-import { blockWith, inRepository } from '@spool/test-bed/support/manual.js';
+import { blockWith } from '@spool/test-bed/support/manual.js';
 import { adminPassword, forAllTests } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { runWithServer, tableOf } from './support/running-pages.js';
+import { runWithServer } from './support/running-pages.js';
 import { setUpTerminal } from './support/terminal.js';
 
 const page = 'back-up-and-restore.md';
@@ -197,15 +196,5 @@ describe('The pages on upgrades and backups', () => {
     );
     expect(output).toContain('The schema is current.');
     expect(output).toContain('No inconsistencies.');
-  });
-
-  it('lists every feature that prevents going back, with its migration', async () => {
-    const code = await readFile(inRepository('apps/api/src/store/schema-floor.ts'), 'utf8');
-    const floors = code.match(/\d(_\d{3}){4}/g)?.map((time) => time.replaceAll('_', '')) ?? [];
-    const names = migrations.map((migration) => new migration().name);
-    expect(tableOf('upgrade.md', 'Features that prevent going back').map((cells) => cells.at(-1))).toEqual(
-      floors.map((time) => names.find((name) => name.endsWith(time))?.replace(time, '')),
-    );
-    expect(floors).not.toEqual([]);
   });
 });

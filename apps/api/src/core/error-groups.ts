@@ -13,7 +13,6 @@ import {
   hasGroupChanges,
   holdGroupFold,
   isUnquote,
-  messageCharacters,
   takeGroupChanges,
 } from '../store/dead-tasks/error-group-changes.js';
 import {
@@ -25,7 +24,6 @@ import {
   type GroupThread,
   groupThreadKey,
   type GroupUpdate,
-  listGroupsAfter,
   readGroupThreads,
   readNewestDead,
   readQuotableErrors,
@@ -95,6 +93,8 @@ const updateOf = (
   };
 };
 
+const messageCharacters = 500;
+
 const quoteOf = (message: string): string =>
   isHtmlPage(message)
     ? listedMessage(message)
@@ -162,7 +162,6 @@ const foldErrorGroups = async (sql: Sql, limit: number): Promise<number> => {
   return taken.length;
 };
 
-const groupsAtOnce = 200;
 const changesAtOnce = 1_000;
 /** The maximum number of journal batches that one `catchUp` applies. The scheduled job applies the rest. */
 const foldsACall = 10;
@@ -182,20 +181,5 @@ export class ErrorGroupFolding {
       counted += await this.database.writeWithoutWaking((sql) => foldErrorGroups(sql, changesAtOnce));
     }
     return counted;
-  }
-
-  /**
-   * Corrects the sample errors in one page of groups, because older Spool versions leave deleted tasks' errors there.
-   * Returns the cursor for the next page, or an empty string after the last page.
-   */
-  async mendQuotes(after: string): Promise<string> {
-    const groups = await this.database.read((sql) => listGroupsAfter(sql, after, groupsAtOnce));
-    const misquoted = await this.database.read((sql) => findMisquoted(sql, groups));
-    if (misquoted.length > 0)
-      await this.database.writeWithoutWaking(async (sql) => {
-        await holdGroupFold(sql);
-        await addToGroups(sql, await withQuotes(sql, misquoted));
-      });
-    return groups[groupsAtOnce - 1]?.group ?? '';
   }
 }

@@ -30,7 +30,7 @@ import {
 import { FailedWrites } from './failed-writes.js';
 import { TransactionIdle, unlessIdle } from './idle-watch.js';
 import { LivenessProbe } from './liveness.js';
-import { PipelinedSession, type Sql, type Warning } from './pipelined-session.js';
+import { PipelinedSession, type Sql } from './pipelined-session.js';
 import { CommitMarker, CommitMarkerCheck } from './server/commit-markers.js';
 import type { ServerGate, WriteRefusal } from './server-gate.js';
 import { beginSnapshot } from './server/settings.js';
@@ -155,7 +155,6 @@ interface Attempt<Result> {
   readonly result: Result;
   /** The error of the COMMIT, if that error leaves open whether the transaction took effect. */
   readonly commitError: Error | null;
-  readonly warnings: readonly Warning[];
   readonly hasWritten: boolean;
   readonly hasUserChange: boolean;
 }
@@ -180,8 +179,8 @@ const attemptTransaction = async <Result>(
       return error instanceof Error ? error : new Error(String(error));
     },
   );
-  const { warnings, hasWritten, hasUserChange } = session;
-  return { result: readResult(), commitError, warnings, hasWritten, hasUserChange };
+  const { hasWritten, hasUserChange } = session;
+  return { result: readResult(), commitError, hasWritten, hasUserChange };
 };
 
 /**
@@ -221,7 +220,7 @@ export class Database {
     gate.on('leave', releaseReads);
   }
 
-  /** Sets the logger for the warnings of committed transactions. */
+  /** Sets the logger for transactions that make no progress. */
   logTo(logger: Logger): this {
     this.logger = logger;
     return this;
@@ -399,7 +398,6 @@ export class Database {
         if (attempt.hasWritten) for (const listener of this.commitListeners) listener();
         if (marker.isWritten) this.gate?.noteCommit(marker.value, attempt.hasUserChange);
         if (attempt.hasWritten) this.commits?.noteCommit();
-        for (const { fields, message } of attempt.warnings) this.logger?.warn(fields, message);
         return attempt.result;
       } catch (error) {
         if (error instanceof TransactionIdle)

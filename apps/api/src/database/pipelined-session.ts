@@ -48,8 +48,6 @@ export interface Sql {
   rowsAtEnd<Row>(statement: string, parameters?: readonly unknown[]): () => Promise<Row[]>;
   /** Like `rowsAtEnd`, for a statement that changes rows. */
   changeAtEnd(statement: string, parameters?: readonly unknown[]): () => Promise<Change>;
-  /** Sends a statement that changes rows, and calls `then` just before the COMMIT. `then` may defer more statements. */
-  changeThen(statement: string, parameters: readonly unknown[], then: (change: Change) => void): void;
   /** Notes that the transaction changes something that a user would miss if a failover lost the commit. */
   noteUserChange(): void;
   /**
@@ -57,17 +55,10 @@ export interface Sql {
    * at the commit. Without this promise, the commit makes every replica read all queues in which callers wait.
    */
   wakesOnly(readWoken: () => Iterable<number>): void;
-  /** Logs a warning after the transaction commits. Nothing is logged if it is rolled back. */
-  warnOnCommit(warning: Warning): void;
   /** The transaction's commit marker. Null if there is no transaction, or if `isPipelined` is false. */
   readonly marker: IdMarker | null;
   /** TypeORM's manager for this session. It uses the same statement queue and transaction as the methods above. */
   readonly manager: EntityManager;
-}
-
-export interface Warning {
-  readonly message: string;
-  readonly fields: Readonly<Record<string, unknown>>;
 }
 
 /** The connection of a session. */
@@ -110,12 +101,10 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
    * The outcome of the COMMIT. It is `unknown` if the response is lost, or is an error that leaves the outcome open.
    */
   commitOutcome: 'none' | 'committed' | 'unknown' = 'none';
-  readonly warnings: Warning[] = [];
   /** Whether this session has issued any statement other than a read. */
   hasWritten = false;
   hasUserChange = false;
   private readonly statements: StatementQueue;
-  private readonly lastSteps: (() => Promise<void>)[] = [];
 
   constructor(
     private readonly link: Connection,
@@ -173,23 +162,12 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
     return async () => changeOf(await response());
   }
 
-  changeThen(statement: string, parameters: readonly unknown[], then: (change: Change) => void): void {
-    const changing = this.change(statement, parameters);
-    // Avoid an unhandled rejection. A failure also fails all later statements, so this promise may never be awaited.
-    changing.catch(() => undefined);
-    this.lastSteps.push(async () => then(await changing));
-  }
-
   noteUserChange(): void {
     this.hasUserChange = true;
   }
 
   wakesOnly(readWoken: () => Iterable<number>): void {
     this.options.marker?.wakesOnly(readWoken);
-  }
-
-  warnOnCommit(warning: Warning): void {
-    this.warnings.push(warning);
   }
 
   /** Queues a statement and waits for the driver's response to it. */
@@ -233,7 +211,6 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
    * it is always safe to retry, and writing a marker would make its commit wait for the disk.
    */
   private async commit(): Promise<void> {
-    for (const step of this.lastSteps) await step();
     if (this.hasWritten) this.options.marker?.write(this);
     this.statements.defer('COMMIT', []);
     try {

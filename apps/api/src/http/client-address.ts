@@ -1,55 +1,29 @@
 import { isIPv4, isIPv6, type Socket } from 'node:net';
 import type { FastifyRequest } from 'fastify';
+import ipaddr from 'ipaddr.js';
 
-const mappedIpv4 = /^::ffff:(?:0:)?([0-9.]+)$/i;
-const mappedIpv4Groups = /^\[::ffff:([0-9a-f]{1,4}):([0-9a-f]{1,4})\]$/;
-const bracketed = /^\[([^\]]*)\](?::[0-9]{1,5})?$/;
-const ipv4WithPort = /^([0-9.]+):[0-9]{1,5}$/;
-/** The maximum length of a text to parse as an IP address. Any real address is shorter, even with a zone and a port. */
-const longestAddress = 100;
-
-const ipv4OfGroups = (high: string, low: string): string =>
-  [high, low]
-    .map((group) => Number.parseInt(group, 16))
-    .flatMap((group) => [group >> 8, group & 0xff])
-    .join('.');
+/** A proxy may add a port, and then puts an IPv6 address in brackets. */
+const withPort = /^(?:\[([^\]]*)\](?::\d{1,5})?|([\d.]+):\d{1,5})$/;
 
 /**
  * Normalises an IP address, or returns null if the text is not an address. It strips any port, brackets and zone,
  * unwraps IPv4-mapped addresses, and formats IPv6 according to RFC 5952.
  */
 export const canonicalAddress = (text: string): string | null => {
-  if (isIPv4(text)) return text;
-  const trimmed = text.trim();
-  if (trimmed.length > longestAddress) return null;
-  const [, inBrackets] = bracketed.exec(trimmed) ?? [];
-  const [, beforePort] = ipv4WithPort.exec(trimmed) ?? [];
-  const [address = ''] = (inBrackets ?? beforePort ?? trimmed).split('%', 1);
+  const [address = ''] = text.trim().replace(withPort, '$1$2').split('%', 1);
   if (isIPv4(address)) return address;
-  const [, mapped] = mappedIpv4.exec(address) ?? [];
-  if (mapped !== undefined && isIPv4(mapped)) return mapped;
-  if (!isIPv6(address)) return null;
-  const { hostname } = new URL(`http://[${address}]`);
-  const [, high, low] = mappedIpv4Groups.exec(hostname) ?? [];
-  return high !== undefined && low !== undefined ? ipv4OfGroups(high, low) : hostname.slice(1, -1);
+  return isIPv6(address) ? ipaddr.process(address).toString() : null;
 };
-
-const networkGroups = 4;
-const allGroups = 8;
 
 /**
  * The key under which an address is rate limited. An IPv4 address is its own key. An IPv6 address is grouped with its
  * /64 network, because one user typically controls that whole network.
  */
 export const addressGroupOf = (text: string): string => {
-  if (!text.includes(':')) return text;
   const address = canonicalAddress(text) ?? text;
   if (!isIPv6(address)) return address;
-  const [before = '', after] = address.split('::');
-  const first = before.split(':').filter((group) => group !== '');
-  const last = (after ?? '').split(':').filter((group) => group !== '');
-  const zeros = Array.from({ length: allGroups - first.length - last.length }, () => '0');
-  return `${[...first, ...zeros, ...last].slice(0, networkGroups).join(':')}::/64`;
+  const network = ipaddr.IPv6.parse(address).toNormalizedString().split(':', 4);
+  return `${network.join(':')}::/64`;
 };
 
 const forwardedFor = /(?:^|;)\s*for\s*=\s*(?:"([^"]*)"|([^\s;]*))/i;

@@ -32,7 +32,7 @@ export interface AttemptMark {
 export interface ErrorTally extends AttemptMark, ListedError {
   /** Equal for errors that differ only in values, such as ids and names. */
   readonly key: string;
-  /** The error group of the latest failure. Tallies of release 0.6.0 and earlier have none. */
+  /** The error group of the latest failure. A stored tally may lack it. */
   readonly group?: string | undefined;
   readonly count: number;
   readonly firstAtMs: number;
@@ -53,10 +53,7 @@ export interface Failures {
   readonly streak: Streak | null;
   readonly latest: readonly AttemptMark[];
   readonly errors: readonly ErrorTally[];
-  /**
-   * The most recent task that died but was not kept in the DLQ. It must have no headline, because a replica of release
-   * 0.9.0 erases only its type and its message.
-   */
+  /** The most recent task that died but was not kept in the DLQ. */
   readonly unkeptDeath: (AttemptMark & ListedError) | null;
 }
 

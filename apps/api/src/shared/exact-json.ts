@@ -34,9 +34,6 @@ export const writeExact = (value: unknown): string => JSON.stringify(value).repl
 /** Wraps a value with marked numbers, so that it can be validated as a payload, result or progress. */
 export const prepareExact = (value: unknown): PreparedJson => new PreparedJson(value, writeExact);
 
-/** Whether a request's JSON text contains a number that is preserved only with the header `Spool-Numbers: exact`. */
-export const hasExactNumber = (json: string): boolean => hasMarked && markNumbers(json) !== json;
-
 /** Normalises the numbers in a request's JSON text before it is hashed (N4). */
 export const comparableText = (json: string): string => (hasMarked ? withComparableNumbers(json) : json);
 

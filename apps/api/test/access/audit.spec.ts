@@ -250,7 +250,7 @@ describe('The audit log', () => {
     const { items } = await log('&actor=system');
     const actions = items.map(({ action }) => action);
     expect(actions.splice(-2).toSorted()).toEqual(['api-key.create', 'operator.create']);
-    expect(actions.filter((action) => action !== 'schema.raise-floor')).toEqual([]);
+    expect(actions).toEqual([]);
   });
 
   it('loses the entries past its retention, and no others', async () => {

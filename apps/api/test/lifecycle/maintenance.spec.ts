@@ -176,15 +176,16 @@ describe('The program migrate', () => {
     expect(ready.status).toBe(200);
   });
 
-  it('reverts the newest, one at a time, but not the first tables', async () => {
+  it('reverts the newest, one at a time, but none of the last release', async () => {
     const last = names.at(-1) ?? '';
     expect((await migrate('down', '--dry-run')).lines[0]).toBe(`would revert  ${last}`);
     expect((await migrate('down')).lines).toContain(`missing  ${last}`);
     await underMigrationLock({ url: database().url }, async (dataSource) => {
-      for (const _ of names.slice(3)) await migrateDown(dataSource);
+      for (const _ of names.filter((name) => name.slice(-13) > '1764801000000').slice(1))
+        await migrateDown(dataSource);
     });
     const refused = await migrate('down');
-    expect(refused).toEqual({ code: 2, lines: [expect.stringContaining('drop the database instead')] });
+    expect(refused).toEqual({ code: 2, lines: [expect.stringContaining('restore a backup')] });
   });
 
   it('prints its usage', async () => {

@@ -167,7 +167,6 @@ const replaceWaiting = async (
     .flatMap(([id, task]) => replacementOf(locked, id, task) ?? [])
     .map((replacement) => ({ queue, ...replacement }));
   const payloads = replaced.map(({ id, task: { payload } }) => ({ id, payload }));
-  for (const { payload } of payloads) transaction.noteStored(payload);
   await updatePayloads(transaction.sql, payloads);
   const expiries = replaced
     .map(({ id, task, scheduledAtMs }) => {

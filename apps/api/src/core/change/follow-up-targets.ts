@@ -21,7 +21,7 @@ import {
 } from '../../store/threads/threads.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { requireNoConflict, toDedupRequest, windowMsOf } from './deduplication.js';
-import { hasOwnExpiry, threadIn } from './insert.js';
+import { threadIn } from './insert.js';
 import type { Admission } from './report-order.js';
 import type { SettleItem } from './settle.js';
 
@@ -75,8 +75,6 @@ export const lockFollowUpTargets = async (
     ]),
   );
   const targeted = [...byItem.values()].flatMap((tasks) => (tasks instanceof SpoolError ? [] : tasks));
-  if (targeted.length > 0) transaction.use('followUps');
-  if (targeted.some(({ task }) => hasOwnExpiry(task))) transaction.use('expiry');
   const known = await lockKeys(sql, targeted);
   await lockThreadsWith(sql, targeted, locations);
   return { byItem, known };

@@ -240,9 +240,9 @@ const confirmLeases = async (
 
 const leaseAfter = ({ queues, nowMs }: LockedTasks, { lease, ids }: ReportedLease): Lease => {
   const [taskId = lease.taskId, ...behind] = ids;
-  const { keepaliveTimeoutMs, maxRunMs } = required(queues.get(lease.queueId)).configuration;
+  const { maxRunMs } = required(queues.get(lease.queueId)).configuration;
   const startedAtMs = taskId === lease.taskId ? lease.startedAtMs : nowMs;
-  const extendMs = lease.timeoutMs ?? keepaliveTimeoutMs;
+  const extendMs = lease.timeoutMs;
   return {
     ...lease,
     taskId,

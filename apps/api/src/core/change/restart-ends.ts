@@ -36,8 +36,8 @@ export const recordRestartEnds = async ({ transaction, changes }: Work): Promise
     transaction.sql,
     ended.flatMap(({ task }) => task.restartedFrom ?? []),
   );
-  // If a restarted task died in a different error group, recompute the group of its earlier death. An older Spool
-  // version may have grouped the same error differently.
+  // If a restarted task died in a different error group, recompute the group of its earlier death. The stored
+  // group may come from other rules of grouping.
   const differing = ended.flatMap((change) => {
     const covered = restarted.get(change.id);
     return change.kind === 'dead' && covered !== undefined && covered.group !== change.failure.group

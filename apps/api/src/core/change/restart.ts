@@ -115,7 +115,6 @@ export const restartDead = async (
     ...row,
     ...edited,
   }));
-  if (copies.length > 0) transaction.noteStored(options.payload);
   const ids = await insertCopies(sql, copies, readDeadPayloads);
   await joinThreads(transaction, placement, knownIds(ids));
   const restarted = copies.map(({ sourceId: id, scheduledAtMs }, index) => ({

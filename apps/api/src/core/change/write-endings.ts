@@ -145,7 +145,6 @@ const finishedInsertOf = (
 export const insertCompletions = async ({ transaction, locked, changes }: Work): Promise<void> => {
   const { sql } = transaction;
   const retained = changes.filter((change) => change.kind === 'completed').filter(isRetained);
-  for (const { result } of retained) transaction.noteStored(result);
   const isPlain = ({ result, resultError, task }: ChangeTo<'completed'>): boolean =>
     result === null && resultError === null && task.lease !== null;
   insertCompletedWithoutResult(
@@ -182,7 +181,6 @@ export const keepAwaited = async ({ transaction, locked, changes }: Work): Promi
       const { type, message } = change.failure;
       return [{ ...ended, state: 'DEAD', error: { type, message } }];
     });
-  for (const { result } of awaited) transaction.noteStored(result);
   if (awaited.length > 0) await insertAwaitedOutcomes(transaction.sql, awaited);
 };
 

@@ -168,7 +168,7 @@ const claimedOf = (
   leaseEndsAtMs: origin.startedAtMs + lease.expiresAtMs - lease.startedAtMs - clockPrecisionMs,
   queueVersion: origin.queue.version,
   queueId: origin.queue.id,
-  timeoutMs: lease.timeoutMs ?? origin.queue.configuration.keepaliveTimeoutMs,
+  timeoutMs: lease.timeoutMs,
   maxRunMs: origin.queue.configuration.maxRunMs,
 });
 

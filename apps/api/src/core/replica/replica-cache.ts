@@ -2,7 +2,6 @@ import { BoundedMap } from '../../shared/collections.js';
 import { Bookmarks } from '../../store/bookmarks/bookmarks.js';
 import type { OverrideNow } from '../../store/queues/overrides.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
-import type { Feature } from '../../store/schema-floor.js';
 import type { TaskLocation } from '../../store/tasks/tasks.js';
 import { LongBacklogs } from './long-backlogs.js';
 import { Marks } from '../../shared/marks.js';
@@ -41,8 +40,6 @@ export class ReplicaCache {
   /** The queues in which this replica has written a note for callers without types (L9). */
   readonly notedWithoutTypes = new Marks();
   readonly bookmarks = new Bookmarks();
-  /** The features that this replica has recorded as in use in `schema_floor`. Replicas that lack them stop serving. */
-  readonly features = new Set<Feature>();
   private readonly queuesById = new BoundedMap<number, NotedQueue>(maxQueues);
   private readonly queuesByName = new BoundedMap<string, NotedQueue>(maxQueues);
   private readonly locations = new BoundedMap<string, TaskLocation & Noted>(maxLocations);

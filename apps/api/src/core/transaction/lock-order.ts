@@ -3,14 +3,11 @@
  * tables have no contention: their rows are new, or belong to a task or thread that the transaction has locked. The
  * same goes for the rows inserted when a task moves to `dead_tasks` or `finished_tasks`.
  *
- * There are three exceptions:
+ * There are two exceptions:
  * - A claim may lock `tasks` after `leases` (in an exchange), `breakers`, `rate_buckets` and `suspect_holders`. That is
  *   safe, because it skips locked tasks instead of waiting for them.
  * - Choosing a thread's head may lock another task of the locked thread after `leases`. Only a claim can hold that
  *   task's lock, and a claim never waits for a thread.
- * - The first use of exact numbers in a payload or result is recorded in `schema_floor` last, because it is known only
- *   at the end of the transaction. This can deadlock with the installation's first use of another feature, and is then
- *   retried.
  */
 export const lockOrder = [
   'primary_server',

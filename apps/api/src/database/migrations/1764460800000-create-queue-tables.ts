@@ -189,49 +189,18 @@ const tablesInOrder = [
 ];
 
 /** Creates the tables of queues, tasks, threads and leases. */
-export class CreateQueueTables1764460800000 implements MigrationInterface {
+export class CreateQueueTables1764460800000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateQueueTables1764460800000';
 
   async up(runner: QueryRunner): Promise<void> {
     for (const statement of tablesInOrder) await runner.query(statement);
     await continueIds(runner);
   }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await keepIds(runner);
-    const names = tablesInOrder.map((statement) => /IF NOT EXISTS (\w+)/.exec(statement)?.[1]);
-    for (const name of names.toReversed()) await runner.query(`DROP TABLE IF EXISTS ${name}`);
-  }
 }
 
-/** The tables whose AUTO_INCREMENT must never decrease: task ids and lease tokens (R12). */
-const tables = ['tasks', 'leases'];
 const kept = 'next_ids';
 
-const createKept = `
-CREATE TABLE IF NOT EXISTS ${kept} (
-  name    VARCHAR(20) CHARACTER SET ascii COLLATE ascii_bin NOT NULL,
-  next_id BIGINT UNSIGNED NOT NULL,
-  PRIMARY KEY (name)
-) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4`;
-const keep = `INSERT IGNORE INTO ${kept} (name, next_id) VALUES (?, ?)`;
-
-const tableDefinitions = z.array(z.object({ 'Create Table': z.string() }));
 const keptIds = z.array(z.object({ name: z.enum(['tasks', 'leases']), next_id: z.string().regex(/^\d+$/) }));
-
-/** Reads AUTO_INCREMENT from the table's definition, because information_schema may return a cached value. */
-const nextIdOf = async (runner: QueryRunner, table: string): Promise<string> => {
-  const [definition] = tableDefinitions.parse(await runner.query(`SHOW CREATE TABLE ${table}`));
-  return /AUTO_INCREMENT=(\d+)/.exec(definition?.['Create Table'] ?? '')?.[1] ?? '1';
-};
-
-/** Saves the next task id and lease token before their tables are dropped. */
-const keepIds = async (runner: QueryRunner): Promise<void> => {
-  await runner.query(createKept);
-  for (const table of tables) {
-    if (await runner.hasTable(table)) await runner.query(keep, [table, await nextIdOf(runner, table)]);
-  }
-};
 
 /** Restores the next task id and lease token after their tables are created again. */
 const continueIds = async (runner: QueryRunner): Promise<void> => {

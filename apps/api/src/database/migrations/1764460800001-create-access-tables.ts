@@ -40,15 +40,10 @@ CREATE TABLE IF NOT EXISTS sessions (
 
 const tablesInOrder = [createApiKeys, createOperators, createSessions];
 
-export class CreateAccessTables1764460800001 implements MigrationInterface {
+export class CreateAccessTables1764460800001 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateAccessTables1764460800001';
 
   async up(runner: QueryRunner): Promise<void> {
     for (const statement of tablesInOrder) await runner.query(statement);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    for (const name of ['sessions', 'operators', 'api_keys'])
-      await runner.query(`DROP TABLE IF EXISTS ${name}`);
   }
 }

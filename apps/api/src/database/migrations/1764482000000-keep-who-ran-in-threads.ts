@@ -15,29 +15,16 @@ ALTER TABLE finished_tasks
 const fillFrom = (table: string): string => `
 UPDATE failed_attempts a JOIN ${table} t ON t.id = a.task_id SET a.queue_id = t.queue_id, a.thread_key = t.thread_key`;
 
-const forgetThreadOfEndings = `
-ALTER TABLE finished_tasks
-  DROP KEY finished_tasks_by_end,
-  ADD KEY finished_tasks_by_end (queue_id, state, finished_at, id)`;
-
-const forgetThreadOfAttempts = `
-ALTER TABLE failed_attempts DROP KEY failed_attempts_by_thread, DROP COLUMN thread_key, DROP COLUMN queue_id`;
-
 /**
  * Makes a thread's past runs searchable. It adds the queue and the thread key to `failed_attempts`, and the thread key
  * to an index of `finished_tasks`.
  */
-export class KeepWhoRanInThreads1764482000000 implements MigrationInterface {
+export class KeepWhoRanInThreads1764482000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'KeepWhoRanInThreads1764482000000';
 
   async up(runner: QueryRunner): Promise<void> {
     if (!(await runner.hasColumn('failed_attempts', 'thread_key'))) await runner.query(nameThreadOfAttempts);
     await runner.query(nameThreadOfEndings);
     for (const table of ['tasks', 'dead_tasks', 'finished_tasks']) await runner.query(fillFrom(table));
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(forgetThreadOfEndings);
-    if (await runner.hasColumn('failed_attempts', 'thread_key')) await runner.query(forgetThreadOfAttempts);
   }
 }

@@ -93,24 +93,13 @@ const forgetOldGroups = async (runner: QueryRunner): Promise<void> => {
   }
 };
 
-const bringOldGroupsBack = [
-  `UPDATE dead_tasks SET error_group = UNHEX('0000000000000000') WHERE error_group IS NULL`,
-  'ALTER TABLE dead_tasks MODIFY COLUMN error_group BINARY(8) NOT NULL',
-];
-
 /** Creates the error groups, with their counts, times and status. */
-export class CreateErrorGroups1764486000000 implements MigrationInterface {
+export class CreateErrorGroups1764486000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateErrorGroups1764486000000';
 
   async up(runner: QueryRunner): Promise<void> {
     for (const statement of tablesInOrder) await runner.query(statement);
     await runner.query('INSERT IGNORE INTO error_group_folds (id) VALUES (1)');
     await forgetOldGroups(runner);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    for (const statement of bringOldGroupsBack) await runner.query(statement);
-    const names = tablesInOrder.map((statement) => /IF NOT EXISTS (\w+)/.exec(statement)?.[1]);
-    for (const name of names.toReversed()) await runner.query(`DROP TABLE IF EXISTS ${name}`);
   }
 }

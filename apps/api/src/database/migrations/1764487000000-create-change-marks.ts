@@ -20,17 +20,11 @@ ALTER TABLE counters ADD COLUMN touched_at DATETIME(6) NOT NULL
   DEFAULT CURRENT_TIMESTAMP(6) ON UPDATE CURRENT_TIMESTAMP(6)`;
 
 /** Adds the versions from which `/v1/events` detects changes. */
-export class CreateChangeMarks1764487000000 implements MigrationInterface {
+export class CreateChangeMarks1764487000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateChangeMarks1764487000000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createChangeMarks);
     if (!(await runner.hasColumn('counters', 'touched_at'))) await runner.query(addTouchedAt);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    if (await runner.hasColumn('counters', 'touched_at'))
-      await runner.query('ALTER TABLE counters DROP COLUMN touched_at');
-    await runner.query('DROP TABLE IF EXISTS change_marks');
   }
 }

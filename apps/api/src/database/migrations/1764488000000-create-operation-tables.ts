@@ -85,16 +85,10 @@ CREATE TABLE IF NOT EXISTS operation_counts (
 const tablesInOrder = [createOperations, createOperationQueues, createOperationTasks, createOperationCounts];
 
 /** Creates the tables of bulk operations on the DLQ. */
-export class CreateOperationTables1764488000000 implements MigrationInterface {
+export class CreateOperationTables1764488000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateOperationTables1764488000000';
 
   async up(runner: QueryRunner): Promise<void> {
     for (const statement of tablesInOrder) await runner.query(statement);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    for (const name of ['operation_counts', 'operation_tasks', 'operation_queues', 'operations']) {
-      await runner.query(`DROP TABLE IF EXISTS ${name}`);
-    }
   }
 }

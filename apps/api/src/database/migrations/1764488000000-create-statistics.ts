@@ -31,14 +31,10 @@ CREATE TABLE IF NOT EXISTS statistics (
 ) ${tableOptions}`;
 
 /** Creates the table of rates, latencies and queue depths over time. */
-export class CreateStatistics1764488000000 implements MigrationInterface {
+export class CreateStatistics1764488000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateStatistics1764488000000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createStatistics);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS statistics');
   }
 }

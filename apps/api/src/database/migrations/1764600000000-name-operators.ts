@@ -65,17 +65,11 @@ const changes = [
  * Adds columns for an operator's identity and permitted queues, for a session's IP address and user agent, and for an
  * API key's previous secret.
  */
-export class NameOperators1764600000000 implements MigrationInterface {
+export class NameOperators1764600000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'NameOperators1764600000000';
 
   async up(runner: QueryRunner): Promise<void> {
     for (const { table, column, widen } of changes)
       if (!(await runner.hasColumn(table, column))) await runner.query(widen);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DELETE FROM operators WHERE password_hash IS NULL');
-    for (const { table, column, narrow } of changes.toReversed())
-      if (await runner.hasColumn(table, column)) await runner.query(narrow);
   }
 }

@@ -27,14 +27,10 @@ CREATE TABLE IF NOT EXISTS audit_log (
   KEY audit_log_by_target (target, at)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
-export class CreateAuditLog1764600001000 implements MigrationInterface {
+export class CreateAuditLog1764600001000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateAuditLog1764600001000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createAuditLog);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS audit_log');
   }
 }

@@ -11,14 +11,10 @@ CREATE TABLE IF NOT EXISTS sign_in_attempts (
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
 /** Counts recent failed sign-ins over all replicas. */
-export class CreateSignInAttempts1764600002000 implements MigrationInterface {
+export class CreateSignInAttempts1764600002000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateSignInAttempts1764600002000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createSignInAttempts);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS sign_in_attempts');
   }
 }

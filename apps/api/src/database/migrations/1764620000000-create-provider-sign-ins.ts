@@ -14,14 +14,10 @@ CREATE TABLE IF NOT EXISTS provider_sign_ins (
 ) ENGINE=InnoDB DEFAULT CHARSET=ascii COLLATE=ascii_bin`;
 
 /** Keeps the sign-ins that have begun at the identity provider and are not complete yet. */
-export class CreateProviderSignIns1764620000000 implements MigrationInterface {
+export class CreateProviderSignIns1764620000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateProviderSignIns1764620000000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createProviderSignIns);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS provider_sign_ins');
   }
 }

@@ -19,15 +19,11 @@ CREATE TABLE IF NOT EXISTS schema_floor (
 const setFloor = 'INSERT IGNORE INTO schema_floor (id, floor) VALUES (1, 1764630000000)';
 
 /** Lets a replica check whether it may serve with a newer schema. */
-export class CreateSchemaFloor1764630000000 implements MigrationInterface {
+export class CreateSchemaFloor1764630000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateSchemaFloor1764630000000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createSchemaFloor);
     await runner.query(setFloor);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS schema_floor');
   }
 }

@@ -1,20 +1,15 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 const countDecisions = 'ALTER TABLE threads ADD COLUMN decisions BIGINT UNSIGNED NOT NULL DEFAULT 0';
-const forgetDecisions = 'ALTER TABLE threads DROP COLUMN decisions';
 
 /**
  * Adds a counter that each decision about a thread increments. Two nodes of a cluster that decide at the same time then
  * write the same row, so the cluster detects their conflict.
  */
-export class CountThreadDecisions1764640000000 implements MigrationInterface {
+export class CountThreadDecisions1764640000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CountThreadDecisions1764640000000';
 
   async up(runner: QueryRunner): Promise<void> {
     if (!(await runner.hasColumn('threads', 'decisions'))) await runner.query(countDecisions);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    if (await runner.hasColumn('threads', 'decisions')) await runner.query(forgetDecisions);
   }
 }

@@ -10,15 +10,11 @@ CREATE TABLE IF NOT EXISTS installation_keys (
 const insertCursorKey = "INSERT IGNORE INTO installation_keys (purpose, secret) VALUES ('cursor', ?)";
 
 /** Creates the table of random secret keys that all replicas share. */
-export class CreateInstallationKeys1764700000000 implements MigrationInterface {
+export class CreateInstallationKeys1764700000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateInstallationKeys1764700000000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createInstallationKeys);
     await runner.query(insertCursorKey, [randomBytes(32)]);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS installation_keys');
   }
 }

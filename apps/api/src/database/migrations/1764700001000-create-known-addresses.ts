@@ -10,14 +10,10 @@ CREATE TABLE IF NOT EXISTS known_addresses (
 ) ENGINE=InnoDB DEFAULT CHARSET=ascii COLLATE=ascii_bin`;
 
 /** The addresses from which operators have signed in. */
-export class CreateKnownAddresses1764700001000 implements MigrationInterface {
+export class CreateKnownAddresses1764700001000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateKnownAddresses1764700001000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createKnownAddresses);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS known_addresses');
   }
 }

@@ -5,17 +5,12 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
  * task with the same dedup key.
  */
 const addDigest = 'ALTER TABLE dedup_keys ADD COLUMN digest BINARY(40) NULL';
-const dropDigest = 'ALTER TABLE dedup_keys DROP COLUMN digest';
 
 /** Lets a task with a repeated dedup key be compared with the first task that had the key. */
-export class DigestDeduplicatedTasks1764700002000 implements MigrationInterface {
+export class DigestDeduplicatedTasks1764700002000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'DigestDeduplicatedTasks1764700002000';
 
   async up(runner: QueryRunner): Promise<void> {
     if (!(await runner.hasColumn('dedup_keys', 'digest'))) await runner.query(addDigest);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    if (await runner.hasColumn('dedup_keys', 'digest')) await runner.query(dropDigest);
   }
 }

@@ -9,15 +9,11 @@ CREATE TABLE IF NOT EXISTS operation_creations (
 ) ENGINE=InnoDB DEFAULT CHARSET=ascii COLLATE=ascii_bin`;
 
 /** Lets operations be created one at a time. */
-export class CreateOperationCreations1764700004000 implements MigrationInterface {
+export class CreateOperationCreations1764700004000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateOperationCreations1764700004000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createOperationCreations);
     await runner.query('INSERT IGNORE INTO operation_creations (id, count) VALUES (1, 0)');
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS operation_creations');
   }
 }

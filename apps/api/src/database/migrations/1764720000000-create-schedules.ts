@@ -46,7 +46,7 @@ CREATE TABLE IF NOT EXISTS schedule_runs (
 const taskTables = ['tasks', 'dead_tasks', 'finished_tasks'];
 
 /** Creates schedules. A task that a schedule enqueues stores the schedule's name and the time that was due. */
-export class CreateSchedules1764720000000 implements MigrationInterface {
+export class CreateSchedules1764720000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateSchedules1764720000000';
 
   async up(runner: QueryRunner): Promise<void> {
@@ -58,12 +58,5 @@ export class CreateSchedules1764720000000 implements MigrationInterface {
         `ALTER TABLE ${table} ADD COLUMN schedule VARCHAR(200) CHARACTER SET ascii COLLATE ascii_bin NULL`,
       );
     }
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    for (const table of taskTables)
-      if (await runner.hasColumn(table, 'schedule'))
-        await runner.query(`ALTER TABLE ${table} DROP COLUMN schedule`);
-    await runner.query('DROP TABLE IF EXISTS schedule_runs, schedules');
   }
 }

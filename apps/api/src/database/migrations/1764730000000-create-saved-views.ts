@@ -13,14 +13,10 @@ CREATE TABLE IF NOT EXISTS saved_views (
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
 /** Keeps the saved searches of operators. */
-export class CreateSavedViews1764730000000 implements MigrationInterface {
+export class CreateSavedViews1764730000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateSavedViews1764730000000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createSavedViews);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS saved_views');
   }
 }

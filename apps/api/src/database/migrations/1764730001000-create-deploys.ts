@@ -12,14 +12,10 @@ CREATE TABLE IF NOT EXISTS deploys (
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
 /** Creates the table of deploys, which the console shows as markers in its charts. */
-export class CreateDeploys1764730001000 implements MigrationInterface {
+export class CreateDeploys1764730001000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateDeploys1764730001000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createDeploys);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS deploys');
   }
 }

@@ -34,23 +34,20 @@ CREATE TABLE IF NOT EXISTS rate_buckets (
 
 const addCarried =
   'ADD COLUMN priority TINYINT UNSIGNED NOT NULL DEFAULT 5, ADD COLUMN limit_key VARBINARY(255) NULL';
-const dropCarried = 'DROP COLUMN priority, DROP COLUMN limit_key';
 
 /** Each table changes with one statement, so the presence of `column` shows whether the statement has run. */
 const alterations = [
-  { table: 'dead_tasks', column: 'limit_key', up: addCarried, down: dropCarried },
-  { table: 'finished_tasks', column: 'limit_key', up: addCarried, down: dropCarried },
+  { table: 'dead_tasks', column: 'limit_key', up: addCarried },
+  { table: 'finished_tasks', column: 'limit_key', up: addCarried },
   {
     table: 'queues',
     column: 'had_limits',
     up: 'ADD COLUMN had_limits TINYINT NOT NULL DEFAULT 0',
-    down: 'DROP COLUMN had_limits',
   },
   {
     table: 'leases',
     column: 'limit_key',
     up: 'ADD COLUMN limit_key VARBINARY(255) NULL, ADD KEY leases_by_queue (queue_id, limit_key)',
-    down: 'DROP KEY leases_by_queue, DROP COLUMN limit_key',
   },
   {
     table: 'tasks',
@@ -58,13 +55,11 @@ const alterations = [
     up: `${addCarried}, ADD COLUMN lane VARBINARY(255) NOT NULL DEFAULT '',
       ADD COLUMN ready_priority TINYINT UNSIGNED NOT NULL DEFAULT 5,
       DROP KEY tasks_ready, ADD KEY tasks_ready (queue_id, lane, ready_priority, ready_at, id, attempt)`,
-    down: `DROP KEY tasks_ready, ADD KEY tasks_ready (queue_id, ready_at, id, attempt),
-      DROP COLUMN lane, DROP COLUMN ready_priority, ${dropCarried}`,
   },
 ];
 
 /** Adds the tables and columns for priorities and limits, and sorts `tasks_ready` by lane and priority (ADR 37). */
-export class CreatePrioritiesAndLimits1764740000000 implements MigrationInterface {
+export class CreatePrioritiesAndLimits1764740000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreatePrioritiesAndLimits1764740000000';
 
   async up(runner: QueryRunner): Promise<void> {
@@ -72,14 +67,5 @@ export class CreatePrioritiesAndLimits1764740000000 implements MigrationInterfac
     await runner.query(createRateBuckets);
     for (const { table, column, up } of alterations)
       if (!(await runner.hasColumn(table, column))) await runner.query(`ALTER TABLE ${table} ${up}`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    // The previous version refuses to change a configuration with settings that it does not know.
-    await runner.query(`UPDATE queues SET configuration = JSON_REMOVE(configuration, '$.limits', '$.inheritPriority')
-      WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.limits')`);
-    for (const { table, column, down } of alterations)
-      if (await runner.hasColumn(table, column)) await runner.query(`ALTER TABLE ${table} ${down}`);
-    await runner.query('DROP TABLE IF EXISTS rate_buckets, lanes');
   }
 }

@@ -26,21 +26,12 @@ CREATE TABLE IF NOT EXISTS thread_holds (
  * Creates the table of thread holds. Also adds `threads.pinned`, which says that the thread's first task stays first,
  * whatever its scheduled time (ADR 38).
  */
-export class CreateThreadHolds1764750000000 implements MigrationInterface {
+export class CreateThreadHolds1764750000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateThreadHolds1764750000000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createThreadHolds);
     if (!(await runner.hasColumn('threads', 'pinned')))
       await runner.query('ALTER TABLE threads ADD COLUMN pinned TINYINT NOT NULL DEFAULT 0');
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    // The previous version refuses to change a configuration with settings that it does not know.
-    await runner.query(`UPDATE queues SET configuration = JSON_REMOVE(configuration, '$.retryOrder', '$.onDeath')
-      WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.onDeath')`);
-    if (await runner.hasColumn('threads', 'pinned'))
-      await runner.query('ALTER TABLE threads DROP COLUMN pinned');
-    await runner.query('DROP TABLE IF EXISTS thread_holds');
   }
 }

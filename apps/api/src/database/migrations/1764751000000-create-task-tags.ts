@@ -11,7 +11,7 @@ CREATE TABLE IF NOT EXISTS task_tags (
 const taskTables = ['tasks', 'dead_tasks', 'finished_tasks'];
 
 /** Keeps the tags of a task in its row, and indexes them in a table of their own. */
-export class CreateTaskTags1764751000000 implements MigrationInterface {
+export class CreateTaskTags1764751000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateTaskTags1764751000000';
 
   async up(runner: QueryRunner): Promise<void> {
@@ -19,11 +19,5 @@ export class CreateTaskTags1764751000000 implements MigrationInterface {
     for (const table of taskTables)
       if (!(await runner.hasColumn(table, 'tags')))
         await runner.query(`ALTER TABLE ${table} ADD COLUMN tags TEXT CHARACTER SET utf8mb4 NULL`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    for (const table of taskTables)
-      if (await runner.hasColumn(table, 'tags')) await runner.query(`ALTER TABLE ${table} DROP COLUMN tags`);
-    await runner.query('DROP TABLE IF EXISTS task_tags');
   }
 }

@@ -15,7 +15,7 @@ CREATE TABLE IF NOT EXISTS breakers (
 const taskTables = ['tasks', 'dead_tasks', 'finished_tasks'];
 
 /** Adds the state of circuit breakers, and a count of the attempts that a breaker gave back to each task (ADR 37). */
-export class CreateBreakers1764751001000 implements MigrationInterface {
+export class CreateBreakers1764751001000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateBreakers1764751001000';
 
   async up(runner: QueryRunner): Promise<void> {
@@ -25,15 +25,5 @@ export class CreateBreakers1764751001000 implements MigrationInterface {
         await runner.query(
           `ALTER TABLE ${table} ADD COLUMN refunded_attempts SMALLINT UNSIGNED NOT NULL DEFAULT 0`,
         );
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    // The previous version refuses to change a configuration with settings that it does not know.
-    await runner.query(`UPDATE queues SET configuration = JSON_REMOVE(configuration, '$.breaker')
-      WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.breaker')`);
-    for (const table of taskTables)
-      if (await runner.hasColumn(table, 'refunded_attempts'))
-        await runner.query(`ALTER TABLE ${table} DROP COLUMN refunded_attempts`);
-    await runner.query('DROP TABLE IF EXISTS breakers');
   }
 }

@@ -18,17 +18,11 @@ CREATE TABLE IF NOT EXISTS awaited_endings (
  * Stores a short-lived copy of an ended task if a caller is waiting for its outcome. The caller then gets the outcome
  * even if the queue does not retain the task.
  */
-export class CreateAwaitedEndings1764753000000 implements MigrationInterface {
+export class CreateAwaitedEndings1764753000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateAwaitedEndings1764753000000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createAwaitedEndings);
     if (!(await runner.hasColumn('tasks', 'awaited'))) await runner.query(addAwaited);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    if (await runner.hasColumn('tasks', 'awaited'))
-      await runner.query('ALTER TABLE tasks DROP COLUMN awaited');
-    await runner.query('DROP TABLE IF EXISTS awaited_endings');
   }
 }

@@ -9,14 +9,10 @@ CREATE TABLE IF NOT EXISTS task_logs (
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
 /** Keeps the lines that workers log for their tasks. */
-export class CreateTaskLogs1764753001000 implements MigrationInterface {
+export class CreateTaskLogs1764753001000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateTaskLogs1764753001000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createTaskLogs);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS task_logs');
   }
 }

@@ -14,14 +14,10 @@ CREATE TABLE IF NOT EXISTS idempotency_keys (
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
 /** Keeps the results of requests that had an `Idempotency-Key`. */
-export class CreateIdempotencyKeys1764753002000 implements MigrationInterface {
+export class CreateIdempotencyKeys1764753002000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateIdempotencyKeys1764753002000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createIdempotencyKeys);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS idempotency_keys');
   }
 }

@@ -6,29 +6,16 @@ const columns = [
   ['tasks', 'possibly_run', 'TINYINT NOT NULL DEFAULT 0'],
 ] as const;
 
-const removeSetting = `
-  UPDATE queues SET configuration = JSON_REMOVE(configuration, '$.lookahead')
-  WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.lookahead')`;
-const lowerFloor = 'UPDATE schema_floor SET floor = 1764630000000 WHERE floor = 1764770000000';
-
 /**
  * Adds the columns for lookahead, with which a worker reserves the next tasks of a thread. The schema floor, which
  * locks out older replicas, is raised only when a queue first uses lookahead.
  */
-export class ReserveMembers1764770000000 implements MigrationInterface {
+export class ReserveMembers1764770000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'ReserveMembers1764770000000';
 
   async up(runner: QueryRunner): Promise<void> {
     for (const [table, column, type] of columns)
       if (!(await runner.hasColumn(table, column)))
         await runner.query(`ALTER TABLE ${table} ADD COLUMN ${column} ${type}`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(removeSetting);
-    for (const [table, column] of columns)
-      if (await runner.hasColumn(table, column))
-        await runner.query(`ALTER TABLE ${table} DROP COLUMN ${column}`);
-    await runner.query(lowerFloor);
   }
 }

@@ -32,16 +32,11 @@ CREATE TABLE IF NOT EXISTS alert_silences (
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
 /** Creates the tables of alerts. Older replicas can keep running; they just send no alerts. */
-export class CreateAlerts1764772000000 implements MigrationInterface {
+export class CreateAlerts1764772000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateAlerts1764772000000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createChannels);
     await runner.query(createSilences);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS alert_silences');
-    await runner.query('DROP TABLE IF EXISTS alert_channels');
   }
 }

@@ -10,14 +10,10 @@ CREATE TABLE IF NOT EXISTS recent_attempts (
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
 /** Records how the latest attempts of each queue ended. Older replicas can keep running; they just record nothing. */
-export class CreateRecentAttempts1764780000000 implements MigrationInterface {
+export class CreateRecentAttempts1764780000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateRecentAttempts1764780000000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createRecentAttempts);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS recent_attempts');
   }
 }

@@ -19,7 +19,7 @@ CREATE TABLE IF NOT EXISTS slow_queues (
  * Older replicas can keep running. `line_start` is used only while `line_decisions` equals the thread's change counter
  * (`decisions`), and an older replica increments only that counter.
  */
-export class KeepStartsOfLines1764783000000 implements MigrationInterface {
+export class KeepStartsOfLines1764783000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'KeepStartsOfLines1764783000000';
 
   async up(runner: QueryRunner): Promise<void> {
@@ -27,12 +27,5 @@ export class KeepStartsOfLines1764783000000 implements MigrationInterface {
       if (!(await runner.hasColumn('threads', name)))
         await runner.query(`ALTER TABLE threads ADD COLUMN ${name} ${type}`);
     await runner.query(createSlowQueues);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS slow_queues');
-    for (const name of Object.keys(columns))
-      if (await runner.hasColumn('threads', name))
-        await runner.query(`ALTER TABLE threads DROP COLUMN ${name}`);
   }
 }

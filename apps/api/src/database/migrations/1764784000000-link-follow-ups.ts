@@ -7,24 +7,16 @@ const columns = [
   ['finished_tasks', 'follow_up_ids', 'TEXT CHARACTER SET ascii NULL'],
 ] as const;
 
-const lowerFloor = 'UPDATE schema_floor SET floor = 1764782000000 WHERE floor = 1764784000000';
-
 /**
  * Links each follow-up to the task that it follows, and a completed task to its follow-ups (F2). The schema floor,
  * which locks out older replicas, is raised when the first follow-up is enqueued.
  */
-export class LinkFollowUps1764784000000 implements MigrationInterface {
+export class LinkFollowUps1764784000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'LinkFollowUps1764784000000';
 
   async up(runner: QueryRunner): Promise<void> {
     for (const [table, name, type] of columns)
       if (!(await runner.hasColumn(table, name)))
         await runner.query(`ALTER TABLE ${table} ADD COLUMN ${name} ${type}`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(lowerFloor);
-    for (const [table, name] of columns)
-      if (await runner.hasColumn(table, name)) await runner.query(`ALTER TABLE ${table} DROP COLUMN ${name}`);
   }
 }

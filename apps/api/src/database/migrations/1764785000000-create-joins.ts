@@ -46,13 +46,11 @@ const columns = ['tasks', 'dead_tasks', 'finished_tasks'].flatMap((table) => [
   { table, name: 'ended_join', type: 'TEXT NULL' },
 ]);
 
-const lowerFloor = 'UPDATE schema_floor SET floor = 1764784000000 WHERE floor = 1764785000000';
-
 /**
  * Creates the tables of joins (J1 to J4). The schema floor, which locks out older replicas, is raised when the first
  * join is created.
  */
-export class CreateJoins1764785000000 implements MigrationInterface {
+export class CreateJoins1764785000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateJoins1764785000000';
 
   async up(runner: QueryRunner): Promise<void> {
@@ -60,12 +58,5 @@ export class CreateJoins1764785000000 implements MigrationInterface {
     for (const { table, name, type } of columns)
       if (!(await runner.hasColumn(table, name)))
         await runner.query(`ALTER TABLE ${table} ADD COLUMN ${name} ${type}`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(lowerFloor);
-    for (const { table, name } of columns)
-      if (await runner.hasColumn(table, name)) await runner.query(`ALTER TABLE ${table} DROP COLUMN ${name}`);
-    for (const table of Object.keys(tables)) await runner.query(`DROP TABLE IF EXISTS ${table}`);
   }
 }

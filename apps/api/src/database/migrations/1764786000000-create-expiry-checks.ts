@@ -10,19 +10,10 @@ CREATE TABLE IF NOT EXISTS expiry_checks (
 
 const tables = ['tasks', 'dead_tasks', 'finished_tasks'];
 
-/** The previous version refuses to change a queue or a schedule with a setting that it does not know. */
-const removeSettings = [
-  `UPDATE queues SET configuration = JSON_REMOVE(configuration, '$.ttlMs', '$.onExpiry')
-   WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.ttlMs', '$.onExpiry')`,
-  `UPDATE schedules SET configuration = JSON_REMOVE(configuration, '$.task.ttlMs')
-   WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.task.ttlMs')`,
-];
-const lowerFloor = 'UPDATE schema_floor SET floor = 1764785000000 WHERE floor = 1764786000000';
-
 /**
  * Lets tasks expire (E1 to E5). The schema floor, which locks out older replicas, is raised when expiry is first used.
  */
-export class CreateExpiryChecks1764786000000 implements MigrationInterface {
+export class CreateExpiryChecks1764786000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateExpiryChecks1764786000000';
 
   async up(runner: QueryRunner): Promise<void> {
@@ -30,13 +21,5 @@ export class CreateExpiryChecks1764786000000 implements MigrationInterface {
     for (const table of tables)
       if (!(await runner.hasColumn(table, 'expiry')))
         await runner.query(`ALTER TABLE ${table} ADD COLUMN expiry DATETIME(3) NULL`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    for (const statement of [...removeSettings, lowerFloor]) await runner.query(statement);
-    for (const table of tables)
-      if (await runner.hasColumn(table, 'expiry'))
-        await runner.query(`ALTER TABLE ${table} DROP COLUMN expiry`);
-    await runner.query('DROP TABLE IF EXISTS expiry_checks');
   }
 }

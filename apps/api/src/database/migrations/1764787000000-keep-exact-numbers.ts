@@ -1,19 +1,13 @@
-import type { MigrationInterface, QueryRunner } from 'typeorm';
-
-const lowerFloor = 'UPDATE schema_floor SET floor = 1764786000000 WHERE floor = 1764787000000';
+import type { MigrationInterface } from 'typeorm';
 
 /**
  * Changes no table. This migration exists so that the schema floor can be raised to its timestamp, which locks out
- * older replicas. That happens when Spool first stores a JSON number that they would change or refuse (N6).
+ * older replicas. That happens when Spool first stores a JSON number that they would change or refuse.
  */
-export class KeepExactNumbers1764787000000 implements MigrationInterface {
+export class KeepExactNumbers1764787000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'KeepExactNumbers1764787000000';
 
   up(): Promise<void> {
     return Promise.resolve();
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query(lowerFloor);
   }
 }

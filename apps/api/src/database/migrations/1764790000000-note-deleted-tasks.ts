@@ -21,7 +21,7 @@ const hasSampleIndex = async (runner: QueryRunner): Promise<boolean> => {
  * Records the ids of recently deleted tasks, so that no replica writes their error messages back to the database (R8).
  * Older replicas ignore these records.
  */
-export class NoteDeletedTasks1764790000000 implements MigrationInterface {
+export class NoteDeletedTasks1764790000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'NoteDeletedTasks1764790000000';
 
   async up(runner: QueryRunner): Promise<void> {
@@ -30,13 +30,5 @@ export class NoteDeletedTasks1764790000000 implements MigrationInterface {
       await runner.query('ALTER TABLE recent_attempts ADD COLUMN erased_at DATETIME(3) NULL');
     if (!(await hasSampleIndex(runner)))
       await runner.query('ALTER TABLE error_groups ADD KEY error_groups_by_sample (sample_task_id)');
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    if (await hasSampleIndex(runner))
-      await runner.query('ALTER TABLE error_groups DROP KEY error_groups_by_sample');
-    if (await runner.hasColumn('recent_attempts', 'erased_at'))
-      await runner.query('ALTER TABLE recent_attempts DROP COLUMN erased_at');
-    await runner.query('DROP TABLE IF EXISTS deleted_tasks');
   }
 }

@@ -22,7 +22,7 @@ const columns = [
  * Adds the counts from which Spool detects failing workers, expired tasks and full queues. Older replicas can keep
  * running; they just do not add to these counts.
  */
-export class CountAttemptsOfWorkers1764791000000 implements MigrationInterface {
+export class CountAttemptsOfWorkers1764791000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CountAttemptsOfWorkers1764791000000';
 
   async up(runner: QueryRunner): Promise<void> {
@@ -30,12 +30,5 @@ export class CountAttemptsOfWorkers1764791000000 implements MigrationInterface {
     for (const [table, column, type] of columns)
       if (!(await runner.hasColumn(table, column)))
         await runner.query(`ALTER TABLE ${table} ADD COLUMN ${column} ${type}`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    for (const [table, column] of columns)
-      if (await runner.hasColumn(table, column))
-        await runner.query(`ALTER TABLE ${table} DROP COLUMN ${column}`);
-    await runner.query('DROP TABLE IF EXISTS worker_attempts');
   }
 }

@@ -12,17 +12,12 @@ CREATE TABLE IF NOT EXISTS suspect_holders (
  * Adds what claims need to give suspects to separate workers. A suspect is a task that may be crashing its workers
  * (R33). Older replicas can keep running; they just hand out suspects like any other task.
  */
-export class SeparateSuspects1764792000000 implements MigrationInterface {
+export class SeparateSuspects1764792000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'SeparateSuspects1764792000000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createSuspectHolders);
     if (!(await runner.hasColumn('tasks', 'lapses')))
       await runner.query('ALTER TABLE tasks ADD COLUMN lapses TINYINT UNSIGNED NOT NULL DEFAULT 0');
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    if (await runner.hasColumn('tasks', 'lapses')) await runner.query('ALTER TABLE tasks DROP COLUMN lapses');
-    await runner.query('DROP TABLE IF EXISTS suspect_holders');
   }
 }

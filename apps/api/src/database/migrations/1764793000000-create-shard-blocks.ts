@@ -12,14 +12,10 @@ CREATE TABLE IF NOT EXISTS shard_blocks (
  * Records which replica writes to which range (block) of counter shards. Older replicas can keep running; they just
  * pick a block at random.
  */
-export class CreateShardBlocks1764793000000 implements MigrationInterface {
+export class CreateShardBlocks1764793000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateShardBlocks1764793000000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createShardBlocks);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS shard_blocks');
   }
 }

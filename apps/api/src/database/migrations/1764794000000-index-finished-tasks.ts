@@ -33,7 +33,7 @@ const hasIndex = async (runner: QueryRunner, name: string): Promise<boolean> => 
  * Adds the indexes that find finished tasks by thread, by queue and by time (ADR 53). `finished_hour` is 0 in existing
  * rows and in rows written by older replicas. Reads always search hour 0 too, so older replicas can keep running.
  */
-export class IndexFinishedTasks1764794000000 implements MigrationInterface {
+export class IndexFinishedTasks1764794000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'IndexFinishedTasks1764794000000';
 
   async up(runner: QueryRunner): Promise<void> {
@@ -46,13 +46,5 @@ export class IndexFinishedTasks1764794000000 implements MigrationInterface {
     for (const [name, columns] of Object.entries(indexes))
       if (!(await hasIndex(runner, name)))
         await runner.query(`ALTER TABLE finished_tasks ADD KEY ${name} (${columns})`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    for (const name of Object.keys(indexes))
-      if (await hasIndex(runner, name)) await runner.query(`ALTER TABLE finished_tasks DROP KEY ${name}`);
-    if (await runner.hasColumn('finished_tasks', 'finished_hour'))
-      await runner.query('ALTER TABLE finished_tasks DROP COLUMN finished_hour');
-    await runner.query('DROP TABLE IF EXISTS id_spans');
   }
 }

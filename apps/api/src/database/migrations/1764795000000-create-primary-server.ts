@@ -17,14 +17,10 @@ CREATE TABLE IF NOT EXISTS primary_server (
  * Records the database server that Spool last wrote to. Older replicas can keep running, although they ignore the
  * record and write to any server.
  */
-export class CreatePrimaryServer1764795000000 implements MigrationInterface {
+export class CreatePrimaryServer1764795000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreatePrimaryServer1764795000000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createPrimaryServer);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS primary_server');
   }
 }

@@ -29,8 +29,6 @@ const columns = [
   ['lanes', 'wait_until_ms', 'BIGINT NOT NULL DEFAULT 0'],
 ] as const;
 
-const lowerFloor = 'UPDATE schema_floor SET floor = 1764789000000 WHERE floor = 1764797000000';
-
 const selectWaitIndex = `
   SELECT 1 FROM information_schema.statistics
   WHERE table_schema = DATABASE() AND table_name = 'lanes' AND index_name = 'lanes_by_wait'`;
@@ -43,7 +41,7 @@ const hasWaitIndex = async (runner: QueryRunner): Promise<boolean> =>
  * replicas can safely ignore waits and yields, but not overrides. Creating the first override therefore raises the
  * schema floor, which locks those replicas out.
  */
-export class CreateOverrides1764797000000 implements MigrationInterface {
+export class CreateOverrides1764797000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateOverrides1764797000000';
 
   async up(runner: QueryRunner): Promise<void> {
@@ -55,14 +53,5 @@ export class CreateOverrides1764797000000 implements MigrationInterface {
       await runner.query(
         'ALTER TABLE lanes ADD KEY lanes_by_wait (queue_id, wait_rate, wait_until_ms, ready_priority, ready_at, id)',
       );
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    if (await hasWaitIndex(runner)) await runner.query('ALTER TABLE lanes DROP KEY lanes_by_wait');
-    for (const [table, column] of columns)
-      if (await runner.hasColumn(table, column))
-        await runner.query(`ALTER TABLE ${table} DROP COLUMN ${column}`);
-    await runner.query('DROP TABLE IF EXISTS overrides');
-    await runner.query(lowerFloor);
   }
 }

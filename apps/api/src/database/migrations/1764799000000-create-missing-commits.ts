@@ -12,14 +12,10 @@ CREATE TABLE IF NOT EXISTS missing_commits (
  * Stores the confirmed commits that a new primary lacks, so that any replica can report their loss. Older replicas can
  * keep running; they keep their own missing commits in memory.
  */
-export class CreateMissingCommits1764799000000 implements MigrationInterface {
+export class CreateMissingCommits1764799000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CreateMissingCommits1764799000000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createMissingCommits);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE IF EXISTS missing_commits');
   }
 }

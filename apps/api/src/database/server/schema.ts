@@ -17,7 +17,7 @@ export interface Schema {
   readonly missing: readonly string[];
   /** Migrations of newer versions. */
   readonly newer: readonly string[];
-  /** True if this version of Spool must not serve, because a newer migration or a feature in use locks it out. */
+  /** True if this version of Spool must not serve, because a newer migration locks it out. */
   readonly isTooNew: boolean;
 }
 

@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { isDeepStrictEqual } from 'node:util';
 import { limits } from '@spool/contracts';
 import type { Logger } from 'pino';
 import type { Job } from '../../scheduler/job-scheduler.js';
@@ -29,7 +28,7 @@ import { PauseGaps } from './pause-gaps.js';
 import type { AlertSender } from './sender.js';
 import { sendOrShorten } from './shorter-forms.js';
 import { dropUnsentErrors } from './unsent-errors.js';
-import { formatChannelState, parseChannelState } from './stored-channel-state.js';
+import { parseChannelState } from './stored-channel-state.js';
 
 export interface AlertDependencies {
   readonly database: Database;
@@ -114,9 +113,9 @@ export class SendAlerts implements Job {
       baseUrl,
       nowMs,
     });
-    const changed = formatChannelState(state);
+    const told = JSON.stringify(state);
     storeCheck(sql, name, nowMs);
-    if (!isDeepStrictEqual(changed, stored)) storeChannelState(sql, name, changed);
+    if (told !== stored.told || stored.newerKinds !== null) storeChannelState(sql, name, told);
     if (message !== null) storeMessage(sql, name, `alert_${randomUUID()}`, message);
   }
 

@@ -2,7 +2,6 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { type Config, CONFIG } from '../../config/config.js';
 import { LeaseGrace } from '../../core/lease-grace.js';
-import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { adviceOnAccountLimit } from '../../database/database-error.js';
 import { Database, UrgentDatabase } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
@@ -28,7 +27,6 @@ export class FollowPrimary implements Job, OnModuleInit, BeforeApplicationShutdo
     private readonly primary: PrimaryServer,
     main: Database,
     urgent: UrgentDatabase,
-    private readonly transactions: TaskTransactions,
     private readonly grace: LeaseGrace,
     @Inject(CONFIG) { primaryCheckMs }: Config,
   ) {
@@ -44,12 +42,8 @@ export class FollowPrimary implements Job, OnModuleInit, BeforeApplicationShutdo
     for (const database of this.databases) database.guardWith(this.primary);
     await this.primary.follow();
     while (this.primary.isPaused) await pause(undecidedIntervalMs).then(() => this.primary.follow());
-    // The new server may have lost recent commits. Keepalives may be missing, so give leases extra time. The record of
-    // which features are in use (it locks out older releases) may be missing too, so clear its cache.
-    this.primary.on('change', () => {
-      this.grace.noteFailover();
-      this.transactions.cache.features.clear();
-    });
+    // The new server may have lost recent commits. Keepalives may be missing, so give leases extra time.
+    this.primary.on('change', () => this.grace.noteFailover());
   }
 
   /**

@@ -8,7 +8,6 @@ import { mayBeOneCallersFault, UrgentDatabase } from '../../database/database.js
 import type { Sql } from '../../database/pipelined-session.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
-import { hasExactNumber } from '../../shared/exact-json.js';
 import { unavailable } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
 import { times } from '../../shared/timers.js';
@@ -22,7 +21,6 @@ import {
   readLeases,
 } from '../../store/leases/leases.js';
 import { type QueueRecord, readQueues } from '../../store/queues/queues.js';
-import { requireReplicasWith } from '../../store/schema-floor.js';
 import { readClock } from '../../store/sql/clock.js';
 import { locateTasks } from '../../store/tasks/tasks.js';
 
@@ -46,7 +44,6 @@ interface KeepaliveCall {
 @Injectable()
 export class KeepaliveService {
   private readonly batcher: CallBatcher<KeepaliveCall, Attempted[]>;
-  private hasRaisedFloor = false;
 
   constructor(private readonly database: UrgentDatabase) {
     this.batcher = new CallBatcher((calls) => this.run(calls), {
@@ -78,27 +75,16 @@ export class KeepaliveService {
     );
   }
 
-  private async run(calls: readonly KeepaliveCall[]): Promise<Attempted[][]> {
-    const done = await this.database.writeWithoutWaking(
-      async (sql) => {
-        const { results, stored } = await keepaliveIn(sql, calls);
-        const raisesFloor =
-          !this.hasRaisedFloor &&
-          stored.some(({ progress }) => progress !== null && hasExactNumber(progress));
-        if (raisesFloor) requireReplicasWith(sql, 'exactNumbers');
-        return { results, raisesFloor };
-      },
-      { kind: 'keepalive', callers: calls.length, isTriedApart: true },
-    );
-    this.hasRaisedFloor ||= done.raisesFloor;
-    return done.results;
+  private run(calls: readonly KeepaliveCall[]): Promise<Attempted[][]> {
+    return this.database.writeWithoutWaking((sql) => keepaliveIn(sql, calls), {
+      kind: 'keepalive',
+      callers: calls.length,
+      isTriedApart: true,
+    });
   }
 }
 
-const keepaliveIn = async (
-  sql: Sql,
-  calls: readonly KeepaliveCall[],
-): Promise<{ results: Attempted[][]; stored: LeaseExtension[] }> => {
+const keepaliveIn = async (sql: Sql, calls: readonly KeepaliveCall[]): Promise<Attempted[][]> => {
   const items = calls.flatMap(({ items: ofCall, audit }) => ofCall.map((item) => ({ ...item, audit })));
   const locked = await lockHolders(sql, idsOf(items));
   const { holders, queues } = locked;
@@ -119,8 +105,7 @@ const keepaliveIn = async (
     const leaseMs = Math.max(0, extension.expiresAtMs - locked.nowMs);
     return { id: item.id, status: 'ok', leaseExpiresAt: isoTime(extension.expiresAtMs), leaseMs };
   });
-  const stored = [...extensions.values()];
-  await extendLeases(sql, stored);
+  await extendLeases(sql, [...extensions.values()]);
   const divided = divideByCall(
     calls.map((call) => call.items),
     results,
@@ -131,7 +116,7 @@ const keepaliveIn = async (
     const queueNames = ids.map((id) => queues.get(holders.get(id)?.queueId ?? 0)?.name ?? '');
     recordAuditOfTasks(sql, audit, { ids, queues: queueNames });
   }
-  return { results: divided, stored };
+  return divided;
 };
 
 const notRunning = (id: string): ItemRefusal => ({
@@ -184,11 +169,11 @@ const extensionOf = (item: KeepaliveItem, { holders, queues, nowMs }: LockedHold
   const queue = queues.get(holder?.queueId ?? 0);
   if (holder === undefined || holder.lease === null || queue === undefined)
     throw new Error(`Task ${item.id} is held but its lease was not locked.`);
-  const { keepaliveTimeoutMs, maxRunMs } = queue.configuration;
+  const { maxRunMs } = queue.configuration;
   const expiresAtMs = leaseExpiryMs({
     startedAtMs: holder.lease.startedAtMs,
     nowMs,
-    extendMs: item.extendMs ?? holder.lease.timeoutMs ?? keepaliveTimeoutMs,
+    extendMs: item.extendMs ?? holder.lease.timeoutMs,
     maxRunMs,
   });
   return { key: holder.lease.key, expiresAtMs, progress: item.progress ?? null };

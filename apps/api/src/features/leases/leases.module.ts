@@ -26,7 +26,7 @@ export const leasesJobs = [ExpireLeases, ParkBacklogs, ProbeCommits, RecordWorke
  * locked. Only when it finds a suspect does it lock rows in `suspect_holders` (`core/claim/suspects.ts`). A holder is
  * the worker or push queue that would run the task. If the holder may not take a suspect, the claim reads the queue
  * again and skips suspects. Suspects stay among the ordinary ready tasks (the
- * main lane), where replicas of earlier releases can find them.
+ * main lane).
  */
 @Module({
   imports: [CoreModule, HttpModule],

@@ -1,5 +1,5 @@
 /** Finds queues that have workers, but whose tasks start late. */
-import type { HealthProblem } from '@spool/contracts';
+import { counted, formatCount, type HealthProblem } from '@spool/contracts';
 import { longWaitMs } from '@spool/thread-engine';
 import { minuteMs } from '../../shared/time.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
@@ -7,7 +7,7 @@ import { flowMs } from '../../store/monitoring/queue-flows.js';
 import { isCrowded, lateMs } from '../../store/monitoring/stalled-threads.js';
 import { type Backlog, backlogsOf, largestKeyOf } from './backlogs.js';
 import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf } from './check-parts.js';
-import { counted, formatCount, inWords, typesText } from './problem-words.js';
+import { inWords, typesText } from './problem-words.js';
 import { hasNoWorkers } from './queue-problems.js';
 
 /** In a queue that falls behind, enqueued tasks outnumber finished tasks by both this number and this fraction. */

@@ -1,5 +1,5 @@
 /** Finds problems related to dead tasks. */
-import type { HealthProblem } from '@spool/contracts';
+import { counted, formatCount, type HealthProblem } from '@spool/contracts';
 import {
   type AttemptMark,
   dyingMs,
@@ -11,7 +11,7 @@ import { hourMs, isoTime, minuteMs } from '../../shared/time.js';
 import type { ErrorFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { type Check, hasRecovered, ofQueue, sumOf } from './check-parts.js';
 import { leastFailures, leastOutageMs } from './failing-attempts.js';
-import { counted, errorText, formatCount, headlineMembers, inWords, lastErrorText } from './problem-words.js';
+import { errorText, headlineMembers, inWords, lastErrorText } from './problem-words.js';
 
 /** An error that has not occurred for this long has stopped, even if no task has completed since. */
 const stoppedErrorMs = 10 * minuteMs;

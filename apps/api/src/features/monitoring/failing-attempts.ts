@@ -1,12 +1,12 @@
 /** Detects a queue whose attempts are failing, long before its tasks die. */
-import type { HealthProblem } from '@spool/contracts';
+import { counted, formatCount, type HealthProblem } from '@spool/contracts';
 import { type Streak, streakOf } from '../../shared/attempt-summary.js';
 import { isoTime, minuteMs, secondMs } from '../../shared/time.js';
 import type { FailingTask, FailingWork } from '../../store/monitoring/failing-tasks.js';
 import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { noFlow } from '../../store/monitoring/queue-flows.js';
 import { type Check, hasRecovered, lastFailureMsOf, ofQueue, sumOf } from './check-parts.js';
-import { counted, formatCount, headlineMembers, inWords, lastErrorText } from './problem-words.js';
+import { headlineMembers, inWords, lastErrorText } from './problem-words.js';
 
 export const leastFailures = 5;
 /** Failures are a problem only after this time, because retries get over a shorter outage by themselves. */
@@ -39,7 +39,7 @@ const hasFailedSince = ({ lastAtMs }: FailingTask, { lastCompletedAtMs }: Failin
 /**
  * Counts the failed attempts since the queue last completed a task. It uses the larger of two counts, one from the
  * queue's summary of recent attempts and one from the failing tasks themselves. The summary can be incomplete, because
- * an older release or a killed replica may not have updated it.
+ * a killed replica may not have updated it.
  */
 const longestStreakOf = (queue: QueueFacts, work: FailingWork, tasks: readonly FailingTask[]): Streak => {
   const recorded = streakOf(queue.attempts.failures, work.lastCompletedAtMs);

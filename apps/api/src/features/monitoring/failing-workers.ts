@@ -1,10 +1,9 @@
 /** Detects a worker that fails far more often than the other workers of its queue. */
-import type { HealthProblem } from '@spool/contracts';
+import { formatCount, type HealthProblem } from '@spool/contracts';
 import { minuteMs } from '../../shared/time.js';
 import { type AttemptCounts, otherWorkers, type WorkerFacts } from '../../store/leases/worker-attempts.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { type Check, hasRecovered, lastFailureMsOf, sinceOf, sumOf } from './check-parts.js';
-import { formatCount } from './problem-words.js';
 
 const leastAttempts = 10;
 const leastShare = 0.2;

@@ -1,8 +1,7 @@
-import type { HealthProblem } from '@spool/contracts';
+import { counted, type HealthProblem } from '@spool/contracts';
 import { indexBy } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
 import type { Check } from './check-parts.js';
-import { counted } from './problem-words.js';
 
 export const findBlockedJoins: Check = ({ blockedJoins, queues }) => {
   const visible = indexBy(queues, ({ id }) => id);

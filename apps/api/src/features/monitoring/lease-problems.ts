@@ -1,12 +1,12 @@
 /** Finds lease problems: tasks that run too long, silent workers, and expired leases that Spool has not ended. */
-import { type HealthProblem, type QueuePush } from '@spool/contracts';
+import { counted, type HealthProblem, type QueuePush } from '@spool/contracts';
 import { leaseMsOf } from '../../outbound/push-lease.js';
 import { groupBy } from '../../shared/collections.js';
 import { isoTime, minuteMs, secondMs } from '../../shared/time.js';
 import type { LeaseBounds, LeaseFacts } from '../../store/monitoring/long-leases.js';
 import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { type Check, ofQueue, sumOf } from './check-parts.js';
-import { counted, inWords } from './problem-words.js';
+import { inWords } from './problem-words.js';
 
 /** A lease counts as long after the queue's p95 run time multiplied by this factor, but never in under a minute. */
 const longLeaseFactor = 3;

@@ -1,7 +1,7 @@
 /** Finds work that never gets done: tasks that expire, and enqueues that a full queue refuses. */
+import { counted, formatCount } from '@spool/contracts';
 import { secondMs } from '../../shared/time.js';
 import { type Check, hasRecovered, ofQueue, sinceOf } from './check-parts.js';
-import { counted, formatCount } from './problem-words.js';
 
 const leastExpiries = 10;
 /**

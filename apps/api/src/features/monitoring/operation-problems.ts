@@ -1,9 +1,8 @@
-import { type HealthProblem, unitOf } from '@spool/contracts';
+import { counted, formatCount, type HealthProblem, unitOf } from '@spool/contracts';
 import { isoTime } from '../../shared/time.js';
 import type { PausedOperation } from '../../store/operations/paused-operations.js';
 import type { ProblemFacts } from '../../store/monitoring/problem-facts.js';
 import { sumOf } from './check-parts.js';
-import { counted, formatCount } from './problem-words.js';
 
 const causeOf = (operation: PausedOperation): string => {
   const { action, canary, done, failed, failedAgain, removed = 0, groups } = operation;

@@ -2,13 +2,13 @@
  * Reports the limit keys that are paused or limited. Their waiting tasks are reported here instead of as
  * `long-wait` problems.
  */
-import type { HealthProblem } from '@spool/contracts';
+import { counted, type HealthProblem } from '@spool/contracts';
 import { longPauseMs, longWaitMs } from '@spool/thread-engine';
 import { isoTime } from '../../shared/time.js';
 import type { KeyRestriction } from '../../store/monitoring/overrides/overridden-tasks.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { type Check, ofQueue } from './check-parts.js';
-import { counted, inWords } from './problem-words.js';
+import { inWords } from './problem-words.js';
 
 const reasonText = ({ terms: { reason } }: KeyRestriction): string => (reason === null ? '' : ` (${reason})`);
 
@@ -85,8 +85,8 @@ const noteOf = (queue: QueueFacts, nowMs: number): HealthProblem[] => {
 };
 
 /**
- * Reports a queue's paused and limited keys together, as one problem. It reuses the kind `paused-queue`, because
- * programs written for earlier releases would not know a new kind.
+ * Reports a queue's paused and limited keys together, as one problem. Its kind is `paused-queue`, because an
+ * operator ends it in the same way.
  */
 export const findRestrictedKeys: Check = ({ queues, nowMs }) =>
   queues.flatMap((queue) => noteOf(queue, nowMs));

@@ -3,11 +3,6 @@ import { listedMessage, type ListedError, namedError } from '../../shared/attemp
 import { dayMs, hourMs, minuteMs, secondMs } from '../../shared/time.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
 
-export const formatCount = (count: number): string => count.toLocaleString('en');
-
-export const counted = (count: number, one: string, many = `${one}s`): string =>
-  `${formatCount(count)} ${count === 1 ? one : many}`;
-
 /** A duration in its largest whole unit. */
 export const inWords = (ms: number): string => {
   if (ms >= 2 * dayMs) return `${Math.floor(ms / dayMs)} days`;

@@ -1,10 +1,11 @@
 /** Finds queues whose ready tasks do not start. */
+import { counted } from '@spool/contracts';
 import { longPauseMs, noWorkersAfterMs } from '@spool/thread-engine';
 import { isoTime, minuteMs } from '../../shared/time.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { backlogsOf } from './backlogs.js';
 import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf } from './check-parts.js';
-import { counted, headlineMembers, inWords, lastErrorText, typesText } from './problem-words.js';
+import { headlineMembers, inWords, lastErrorText, typesText } from './problem-words.js';
 
 const isWaited = ({ pausedSinceMs, tasks, oldestReadyAgeMs }: QueueFacts): boolean =>
   pausedSinceMs === null && tasks.ready > 0 && oldestReadyAgeMs > noWorkersAfterMs;
@@ -59,8 +60,7 @@ export const findUnhandledTypes: Check = ({ queues, nowMs }) =>
     );
 
 /**
- * Finds tasks that wait because they are suspected of crashing workers (R33). The problem reuses the kind `long-wait`,
- * because programs written for earlier releases would not know a new kind.
+ * Finds tasks that wait because they are suspected of crashing workers (R33). The problem is a `long-wait`.
  */
 export const findWaitingSuspects: Check = ({ queues, waitingSuspects, nowMs }) =>
   queues.filter(isFlowing).flatMap((queue) => {

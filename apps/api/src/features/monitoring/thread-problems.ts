@@ -1,5 +1,5 @@
 /** Finds due tasks that are stuck in their threads, for example behind a hold or a task that cannot start. */
-import type { HealthProblem } from '@spool/contracts';
+import { counted, formatCount, type HealthProblem } from '@spool/contracts';
 import { longPauseMs, longWaitMs } from '@spool/thread-engine';
 import { groupBy } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
@@ -13,7 +13,7 @@ import {
 import { waitMsOf } from './backlogs.js';
 import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf, sumOf } from './check-parts.js';
 import { termsText } from './override-problems.js';
-import { counted, formatCount, inWords } from './problem-words.js';
+import { inWords } from './problem-words.js';
 
 const undecidedText = ({ threads, deaths }: QueueFacts['holds']): string => {
   if (deaths === 0) return '';

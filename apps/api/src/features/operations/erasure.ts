@@ -126,7 +126,7 @@ export const erase: Action = {
   async apply({ transaction, operation }, pending) {
     const { sql } = transaction;
     const firstIds = pending.map(({ taskId }) => taskId);
-    const chains = await readChains(sql, firstIds, operation.parameters?.queuePatterns ?? [], operation.id);
+    const chains = await readChains(sql, firstIds, operation.parameters.queuePatterns ?? [], operation.id);
     const { tasks, ids } = chains;
     // A thread can still be on hold for a dead task that has been discarded. Such a task is missing from `tasks`, so
     // its thread key must come from `pending`.

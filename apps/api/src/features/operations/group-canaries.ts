@@ -100,7 +100,7 @@ export const resumeGroupIn = async (
   { id, parameters }: OperationRecord,
   { group, restart, deadFirst }: OperationGroupRequest & { readonly group: string },
 ): Promise<string[]> => {
-  const size = parameters?.canaryPerGroup;
+  const size = parameters.canaryPerGroup;
   if (size === undefined)
     throw new SpoolError('conflict', `Operation ${id} has no "canaryPerGroup". Resume the whole operation.`);
   const before = (await readOperationGroups(sql, id)).find((one) => one.group === group);

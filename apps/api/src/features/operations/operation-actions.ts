@@ -230,7 +230,7 @@ type NewValue = (operation: OperationRecord, covered: CoveredTask) => number;
 const parameterOf =
   (name: 'scheduledAt' | 'priority'): NewValue =>
   ({ id, parameters }) => {
-    const value = parameters?.[name];
+    const value = parameters[name];
     if (value === undefined) throw new Error(`Operation ${id} has no "${name}".`);
     return value;
   };
@@ -270,8 +270,7 @@ const writeTimes: FieldWrite = (transaction, locked, changes) =>
     changes.map(({ task: { id, attempt }, value }) => ({
       kind: 'returned',
       id,
-      // Clamp negative times. An operation created by release 0.3.0 may specify a time before 1970, and no claim would
-      // find a task scheduled for such a time.
+      // A stored operation may name a time before 1970, and no claim would find a task scheduled for such a time.
       scheduledAtMs: Math.max(0, value),
       attempt,
     })),
@@ -330,7 +329,7 @@ const moveTasks = async (
 const move: Action = {
   async apply(step, pending) {
     const { transaction, operation } = step;
-    const target = await lockQueueShared(transaction.sql, operation.parameters?.toQueue ?? '');
+    const target = await lockQueueShared(transaction.sql, operation.parameters.toQueue ?? '');
     if (target === null) return { outcomes: pending.map((covered) => failureOf(covered, 'queue_not_found')) };
     const { enqueued, failures } = await lockEnqueued(transaction, pending);
     await moveTasks(
@@ -346,7 +345,7 @@ const move: Action = {
   },
   async undo(step, done) {
     const { transaction, operation } = step;
-    const movedTo = await findQueue(transaction.sql, operation.parameters?.toQueue ?? '');
+    const movedTo = await findQueue(transaction.sql, operation.parameters.toQueue ?? '');
     if (movedTo === null) return 0;
     const origins = await lockQueuesShared(
       transaction.sql,
@@ -425,7 +424,7 @@ const holding: Action = {
     const shared = {
       reason: reason ?? '',
       heldBy: createdBy,
-      untilMs: parameters?.until ?? null,
+      untilMs: parameters.until ?? null,
       deadTaskId: null,
       group: null,
     };

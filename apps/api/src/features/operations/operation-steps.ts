@@ -68,7 +68,7 @@ export const snapshotOf = (operation: OperationRecord, counts: SummedCounts): Op
     failedAgain: counts.failedAgainAlike + counts.failedAgainAnew,
     deleted: counts.removed,
   },
-  endsSeen: operation.parameters?.canaryPerGroup === undefined ? undefined : counts.endsSeen,
+  endsSeen: operation.parameters.canaryPerGroup === undefined ? undefined : counts.endsSeen,
   rateLimit: rateLimitOf(operation),
 });
 
@@ -152,7 +152,7 @@ export const stepOperation = async (
 const takeStep = async (step: Step, counts: SummedCounts, limit: number): Promise<StepResult> => {
   const { operation, nowMs } = step;
   const snapshot = await readSnapshot(step.transaction.sql, operation, counts);
-  const size = operation.parameters?.canaryPerGroup;
+  const size = operation.parameters.canaryPerGroup;
   const decision = decideOperation(snapshot, { nowUs: nowMs * 1_000, limit });
   switch (decision.kind) {
     case 'wait':
@@ -274,7 +274,7 @@ const undo = async (step: Step, limit: number): Promise<StepResult> => {
 
 const readNextToDo = async (sql: Sql, operation: OperationRecord): Promise<CoveredTask[]> => {
   const { id, parameters } = operation;
-  const size = parameters?.canaryPerGroup;
+  const size = parameters.canaryPerGroup;
   if (size === undefined) return await readNextTasks(sql, operation, 1);
   const { picked } = await findNextRestarts(sql, id, { size, limit: 1 });
   return await readAtPlaces(

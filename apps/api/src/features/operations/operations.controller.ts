@@ -42,7 +42,7 @@ export class OperationsController {
 
   @Serves(routes.listOperationTasks)
   listTasks({ params, query, caller, headers, reads }: Call<typeof routes.listOperationTasks>) {
-    // The wish is a header (RFC 7240), because older replicas refuse a query parameter that they do not know.
+    // The errors cost further reads, so a caller asks for them with `Prefer` (RFC 7240).
     const wantsErrors = /\breturn=representation\b/i.test(String(headers['prefer'] ?? ''));
     return this.operations.listTasks(params.id, query, { caller, wantsErrors }, reads);
   }

@@ -64,7 +64,6 @@ import { hidePending } from '../../store/operations/pending-operations.js';
 import { visibleQueueIds } from '../../store/queues/queues.js';
 import { noteErasure } from '../../store/monitoring/recent-attempts.js';
 import { RivalOperations } from '../../store/operations/rival-operations.js';
-import { requireReplicasWith } from '../../store/schema-floor.js';
 import { readClock } from '../../store/sql/clock.js';
 import { findFinalTasks, sideEffectsOf } from './future-tasks.js';
 import { createGroups, describeGroups, resumeGroupIn } from './group-canaries.js';
@@ -262,7 +261,7 @@ const toOperationResponse = (
   id: record.id,
   action: record.action,
   filter: toFilterResponse(record.filter),
-  ...toParametersResponse(record.parameters ?? {}),
+  ...toParametersResponse(record.parameters),
   queues: queues.filter((name) => name !== noQueueName),
   state: record.state,
   total: record.total,
@@ -312,10 +311,6 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
   const rivals =
     actionTraits[request.action].subject === 'dead task' ? await RivalOperations.read(sql) : null;
   const waiting = await findFinalTasks(sql, request, caller);
-  // The first erasure ever marks the database as unusable by older releases. That locks a row that all queues need, so
-  // it is normally put off until the tasks have been selected. But the row must be locked before any join, so it is
-  // done now if there are joins with final tasks to erase.
-  if (waiting.length > 0) requireReplicasWith(sql, 'erasure');
   // Erase the final tasks of open joins before selecting the other tasks. If a join closes just before this, its final
   // task is enqueued in time for the selection to find it.
   const finalTasks = await eraseFinalTasks(sql, waiting);
@@ -347,7 +342,6 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
     selection,
     Math.min(limits.operationTasks, maxCount + 1),
   );
-  if (action === 'erase' && waiting.length === 0) requireReplicasWith(sql, 'erasure');
   // Look for final tasks again. A join may have been created in the meantime, and erasing its tasks would close the
   // join and enqueue its final task.
   const erased = [...finalTasks, ...(await eraseFinalTasks(sql, await findFinalTasks(sql, request, caller)))];
@@ -380,7 +374,7 @@ const recordCreation = (sql: Sql, audit: AuditContext, record: OperationRecord):
     after: {
       action,
       filter: { ...toFilterResponse(filter), ...(ids && { ids }) },
-      ...toParametersResponse(parameters ?? {}),
+      ...toParametersResponse(parameters),
       total,
       ratePerSecond,
       canary,

@@ -31,7 +31,6 @@ import {
   summarizeOverrides,
 } from '../../store/queues/overrides.js';
 import { findVisibleQueue, listQueues, lockQueue, type QueueRecord } from '../../store/queues/queues.js';
-import { requireReplicasWith } from '../../store/schema-floor.js';
 import { readClock } from '../../store/sql/clock.js';
 
 type Decide = (present: StoredOverride, nowMs: number, queue: QueueRecord) => StoredOverride;
@@ -170,7 +169,6 @@ const store = async (
   maxOverrides: number,
 ): Promise<void> => {
   const { queueId, limitKey } = after;
-  requireReplicasWith(sql, 'overrides');
   storeOverride(sql, after);
   const count = await summarizeOverrides(sql, queueId);
   if (before.pause === null && before.limits === null && count > maxOverrides)

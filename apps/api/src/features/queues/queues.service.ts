@@ -1,7 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import {
   mergeQueuePatch,
-  type LaterSetting,
   type Page,
   type Queue,
   queueConfiguration,
@@ -9,7 +8,6 @@ import {
   type QueueDetail,
   type QueueNameList,
   type QueuePatch,
-  usedLaterSettings,
 } from '@spool/contracts';
 import { readLimitUsage } from '../../core/limit-causes.js';
 import { type BreakerCommand, breakerStatusOf, commandBreaker } from '../../core/change/breakers.js';
@@ -49,7 +47,6 @@ import {
   storePaused,
 } from '../../store/queues/queues.js';
 import { removeRecentAttempts } from '../../store/monitoring/recent-attempts.js';
-import { type Feature, requireReplicasWith } from '../../store/schema-floor.js';
 import { deleteHoldsOfScope } from '../../store/threads/thread-holds.js';
 import { findTypesWithoutWorker } from '../../store/monitoring/overrides/unhandled-types.js';
 import { checkPushUrl, separateSecrets } from './push-settings.js';
@@ -330,24 +327,6 @@ const insertQueue = async (sql: Sql, name: string, configuration: QueueConfigura
       throw new TransactionConflict('The queue was created meanwhile.');
     throw error;
   }
-  raiseFloorFor(sql, configuration);
-};
-
-/**
- * A map from queue setting to the feature that all replicas must support once the setting is used. Null means that
- * older replicas can safely ignore the setting.
- */
-const featureOfSetting: Readonly<Record<LaterSetting, Feature | null>> = {
-  lookahead: 'lookahead',
-  push: 'push',
-  ttlMs: 'expiry',
-  onExpiry: 'expiry',
-};
-
-const raiseFloorFor = (sql: Sql, configuration: QueueConfiguration): void => {
-  const features = usedLaterSettings(configuration).flatMap((name) => featureOfSetting[name] ?? []);
-  if (configuration.limits.maxLive !== undefined) features.push('maxLive');
-  for (const feature of new Set(features)) requireReplicasWith(sql, feature);
 };
 
 /** Stores a queue's new configuration. Throws `conflict` if `threadScope` changes while the queue has live tasks. */
@@ -360,7 +339,6 @@ const replaceConfiguration = async (
   if (current.configuration.threadScope !== configuration.threadScope)
     await deleteHoldsOfScope(sql, current.id);
   await storeConfiguration(sql, current, configuration);
-  raiseFloorFor(sql, configuration);
   if (hasBreaker(current) !== (configuration.breaker !== null)) removeBreaker(sql, current.id);
 };
 

@@ -1,5 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { ErrorGroupFolding } from '../../core/error-groups.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { dropQuoteOfHold, findQuotingHolds } from '../../store/retention/hold-quotes.js';
@@ -10,20 +9,15 @@ const holdsPerRun = 1_000;
 
 /**
  * Removes leftover copies (quotes) of deleted tasks' error text (R8). Deleting a task can miss copies in thread holds,
- * in rows written during the deletion, and in rows written by older releases. The errors of tasks that were not
- * retained can also be left behind.
+ * and in rows written during the deletion. The errors of tasks that were not retained can also be left behind.
  */
 @Injectable()
 export class PruneQuotes implements Job {
   readonly name = 'prune-quotes';
   readonly intervalMs = 10_000;
   private afterQueueId = 0;
-  private afterGroup = '';
 
-  constructor(
-    private readonly database: Database,
-    private readonly folding: ErrorGroupFolding,
-  ) {}
+  constructor(private readonly database: Database) {}
 
   async run(): Promise<void> {
     const { database } = this;
@@ -37,6 +31,5 @@ export class PruneQuotes implements Job {
     this.afterQueueId = nextId;
     // Each hold gets its own transaction, because a transaction with one lock cannot deadlock.
     for (const hold of holds) await database.writeWithoutWaking((sql) => dropQuoteOfHold(sql, hold));
-    this.afterGroup = await this.folding.mendQuotes(this.afterGroup);
   }
 }

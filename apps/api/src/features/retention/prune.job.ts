@@ -70,7 +70,7 @@ export class PruneFinished implements Job {
   private afterQueueId = 0;
   /**
    * Whether deleted queues may still have counter rows. Such rows appear if a queue is deleted while its tasks are
-   * being pruned, or if an older release updates a deleted queue's counters.
+   * being pruned.
    */
   private mayHaveStrayCounters = true;
 

@@ -33,7 +33,7 @@ import {
   mayRead,
 } from '../../shared/caller.js';
 import { Cursors, textValue } from '../../shared/cursor.js';
-import { hasExactNumber, parseExact, prepareExact } from '../../shared/exact-json.js';
+import { parseExact, prepareExact } from '../../shared/exact-json.js';
 import { Refusals } from '../../shared/refusals.js';
 import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
@@ -65,7 +65,6 @@ import {
 import { readClock } from '../../store/sql/clock.js';
 import { recurrenceOf, tickOf } from './schedule-runs.js';
 import { nextTimeOf } from './schedule-times.js';
-import { requireReplicasWith } from '../../store/schema-floor.js';
 
 const nameValue = textValue(/^[A-Za-z0-9._-]{1,100}$/);
 const latestRuns = 5;
@@ -190,8 +189,6 @@ export class SchedulesService {
       ...pause,
       ...tick,
     };
-    if (task.ttlMs !== undefined) requireReplicasWith(sql, 'expiry');
-    if (hasExactNumber(payload)) requireReplicasWith(sql, 'exactNumbers');
     if (before === null) await insertNew(sql, name, settings);
     else await storeSettings(sql, before.record.id, settings);
     recordAudit(sql, audit, {

@@ -85,8 +85,7 @@ const withPayloadLast = (task: EnqueuedTask): EnqueuedTask => {
 
 /**
  * Strips the payload from a response before it is stored under its idempotency key. A replay takes the payload from the
- * repeated request, so only the way its numbers were written is kept. All other properties must be stored, because
- * 0.4.0 replicas return the stored response as it is.
+ * repeated request, so only the way its numbers were written is kept.
  */
 const withoutTexts = (task: EnqueuedTask): EnqueuedTask => {
   if (task.deduplicated === true) return { id: task.id, deduplicated: true };

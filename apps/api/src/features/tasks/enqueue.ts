@@ -3,7 +3,6 @@ import { phaseOf, isExpiredAt } from '@spool/thread-engine';
 import {
   type Arrival,
   arrivalOf,
-  hasOwnExpiry,
   insertPlaced,
   type PlacedTask,
   placeTasks,
@@ -80,7 +79,6 @@ export const enqueueIn = async (
     join === undefined || joined === undefined
       ? null
       : await openJoin(transaction, joined, join, audit.caller);
-  if (calls.some(({ tasks }) => tasks.some(hasOwnExpiry))) transaction.use('expiry');
   const assumed = calls.some(hasDedupKeys)
     ? await deduplicateByQueue(transaction, { seen, locking }, calls)
     : allNewByQueue(seen, calls);

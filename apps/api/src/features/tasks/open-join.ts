@@ -1,6 +1,5 @@
 import type { NewJoin } from '@spool/contracts';
 import type { Deduplicated } from '../../core/change/deduplication.js';
-import { hasOwnExpiry } from '../../core/change/insert.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import { type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
@@ -22,8 +21,6 @@ export const openJoin = async (
   const finalQueue = coversQueue(caller, name) ? await lockQueueShared(sql, name) : null;
   if (finalQueue === null) throw queueNotFound(name);
   if (threadId !== null && threadScopeOf(finalQueue) === 0) requireSharedThreads(caller);
-  transaction.use(hasOwnExpiry(join.task) ? 'expiry' : 'joins');
-  transaction.noteStored(join.task.payload);
   return await insertJoin(sql, join, { queueId: queue.id, finalQueueId: finalQueue.id });
 };
 

@@ -29,8 +29,8 @@ export const readPayloadEdit = async (
     readWholeTask(sql, task.restartedFrom),
   ]);
   if (entry?.after?.['payloadReplaced'] !== true) return undefined;
-  // The stored payloads are the better source: the redacted paths may have changed since the restart, and the entries
-  // of 0.9.0 and earlier record no comparison.
+  // The stored payloads are the better source: the redacted paths may have changed since the restart, and an entry
+  // of the audit log need not hold a comparison.
   const { payloadChanged, hasHiddenChange } =
     dead === null ? entry.after : redaction.compare(dead.texts.payload, texts.payload);
   if (payloadChanged === false) return undefined;

@@ -6,8 +6,8 @@ const shownHolders = 10;
 
 /**
  * Explains the wait of a suspect, which is a task that may be crashing its workers. A suspect waits while the queue's
- * workers are running other suspects (R33). The cause reuses the code `in_progress_limit`, because older clients would
- * not know a new code. Suspects in other queues are not listed, because the caller may not have access to them.
+ * workers are running other suspects (R33). The cause has the code `in_progress_limit`.
+ * Suspects in other queues are not listed, because the caller may not have access to them.
  */
 export const causesOfSuspect = async (
   sql: Sql,

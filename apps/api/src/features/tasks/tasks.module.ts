@@ -27,8 +27,6 @@ export const tasksJobs = [ExpireTasks];
  * Payloads, results and progress are stored as JSON text, and their numbers must not change on the way:
  * - `http/compact-json.ts` produces the stored text of a typical large payload without parsing it into values.
  * - Where the service must parse the text, it uses `shared/exact-json.ts`.
- * - A transaction passes each new text to `noteStored`. If an older release would change a number in that text, the
- *   transaction records that older releases must not run.
  * - The client writes and parses its bodies in `json-text.ts`, and the console reads payloads as text.
  * - The command line wraps each number that parsing would change in a `JsonText`, so it must write payloads with
  *   `jsonOf`.

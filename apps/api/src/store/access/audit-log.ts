@@ -87,7 +87,6 @@ const actionsWithoutChange: ReadonlySet<AuditAction> = new Set([
   'dead-task.export',
   'queue.read-push-secret',
   'queue.test-push',
-  'schema.raise-floor',
   'session.begin',
   'session.refuse',
 ]);

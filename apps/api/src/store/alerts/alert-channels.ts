@@ -3,7 +3,6 @@ import type { Sql } from '../../database/pipelined-session.js';
 import type { Keyring } from '../../shared/keyring.js';
 import {
   convertedValuesOf,
-  raiseFloorIfEncrypting,
   RowSecrets,
   type SecretColumns,
   type SigningRow,
@@ -71,7 +70,7 @@ const updateSigning =
 const updateSecrets = 'UPDATE alert_channels SET url = ?, secret = ?, previous_secret = ? WHERE name = ?';
 const deleteOne = 'DELETE FROM alert_channels WHERE name = ?';
 const updateChecked = 'UPDATE alert_channels SET checked_at = ? WHERE name = ?';
-const updateChannelState = 'UPDATE alert_channels SET told = ?, told_newer_kinds = ? WHERE name = ?';
+const updateChannelState = 'UPDATE alert_channels SET told = ?, told_newer_kinds = NULL WHERE name = ?';
 const updateMessage = `
   UPDATE alert_channels SET message_id = ?, message = ?, attempts = 0, retry_at = NULL, leased_until = NULL
   WHERE name = ?`;
@@ -144,7 +143,6 @@ export const storeChannel = (
   { name, settings, url, secret }: Omit<ChannelTarget, 'previous'>,
 ): void => {
   const secrets = new RowSecrets(keyring, rowName(name));
-  raiseFloorIfEncrypting(sql, keyring);
   sql.defer(upsert, [
     name,
     JSON.stringify(settings),
@@ -164,7 +162,6 @@ export const storeSigningSecrets = (
   name: string,
   secrets: SigningSecrets,
 ): void => {
-  raiseFloorIfEncrypting(sql, keyring);
   sql.defer(updateSigning, [...new RowSecrets(keyring, rowName(name)).sealSigning(secrets), name]);
 };
 
@@ -178,7 +175,6 @@ export const listChannelSecrets = async (sql: Sql): Promise<{ name: string; colu
 
 /** Encrypts a channel's secrets again, with the first key of the keyring. */
 export const convertChannelSecrets = async (sql: Sql, keyring: Keyring, name: string): Promise<void> => {
-  raiseFloorIfEncrypting(sql, keyring);
   const channel = await lockChannel(sql, name);
   if (channel !== null) sql.defer(updateSecrets, [...convertedValuesOf(keyring, columnsOf(channel)), name]);
 };
@@ -188,6 +184,7 @@ export const deleteChannel = (sql: Sql, name: string): void => sql.defer(deleteO
 /** The problems already reported to a channel, as JSON. The fields are null until the channel's first check. */
 export interface StoredChannelState {
   readonly told: string | null;
+  /** Further alerts, which the last release stores apart. */
   readonly newerKinds: string | null;
 }
 
@@ -198,8 +195,8 @@ export const readChannelState = async (sql: Sql, name: string): Promise<StoredCh
   return { told: row?.told ?? null, newerKinds: row?.told_newer_kinds ?? null };
 };
 
-export const storeChannelState = (sql: Sql, name: string, { told, newerKinds }: StoredChannelState): void =>
-  sql.defer(updateChannelState, [told, newerKinds, name]);
+export const storeChannelState = (sql: Sql, name: string, told: string): void =>
+  sql.defer(updateChannelState, [told, name]);
 
 export const storeCheck = (sql: Sql, name: string, atMs: number): void =>
   sql.defer(updateChecked, [new Date(atMs), name]);

@@ -75,7 +75,7 @@ export const withDeathCauses = async <Task extends { readonly id: string; readon
 
 /**
  * Returns the root cause and the headline of an error group, from its sample task. If the sample's fingerprint differs
- * from the group's id, an earlier release created the group. Such a group can mix several causes, so it gets no root
+ * from the group's id, other rules of grouping created the group. Such a group can mix several causes, so it gets no root
  * cause, and its headline is that of the message alone.
  */
 export const causeOfGroup = (group: string, sample: ErrorTraits): ListedCause =>

@@ -40,29 +40,20 @@ export const addedDeadOf = ({ step, times }: GroupChange): number =>
 export const isUnquote = ({ step }: GroupChange): boolean => step === steps.unquote;
 
 const changeRows = new EntityRows(GroupChange);
-export const messageCharacters = 500;
-/**
- * Builds the INSERT that records one kind of change (`step`) for a list of dead tasks. The error's type and message are
- * written only because replicas of older releases read them.
- */
+/** Builds the INSERT that records one kind of change (`step`) for a list of dead tasks. */
 const insertChanges = (step: number, lock: '' | 'FOR UPDATE'): string => `
-  INSERT INTO error_group_changes
-    (task_id, died_at, step, times, error_group, queue_id, thread_key, error_type, message)
-  SELECT d.id, d.died_at, ${step}, 1, d.error_group, d.queue_id, d.thread_key, d.error_type,
-    LEFT(d.error_message, ${messageCharacters})
+  INSERT INTO error_group_changes (task_id, died_at, step, times, error_group, queue_id, thread_key)
+  SELECT d.id, d.died_at, ${step}, 1, d.error_group, d.queue_id, d.thread_key
   FROM ${idTable} j STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id ${lock}
   ON DUPLICATE KEY UPDATE times = times + 1`;
 const noteDeathsById = insertChanges(steps.death, '');
 const noteReturnsById = insertChanges(steps.return, '');
 /** Locks the tasks, so that two transactions that remove the same task record one removal. */
 const noteRemovalsById = insertChanges(steps.removal, 'FOR UPDATE');
-/**
- * Records the deletion of restarted tasks. These entries have no error group, because a restarted task has none. Older
- * replicas skip entries without a group.
- */
+/** Records the deletion of restarted tasks. These entries have no error group, because a restarted task has none. */
 const insertUnquotes = `
-  INSERT INTO error_group_changes (task_id, died_at, step, times, queue_id, message)
-  SELECT j.id, NOW(3), ${steps.unquote}, 0, j.queue, '' FROM ${rowTable({ id: 'BIGINT', queue: 'BIGINT' })} j
+  INSERT INTO error_group_changes (task_id, died_at, step, times, queue_id)
+  SELECT j.id, NOW(3), ${steps.unquote}, 0, j.queue FROM ${rowTable({ id: 'BIGINT', queue: 'BIGINT' })} j
   ON DUPLICATE KEY UPDATE times = 0`;
 const selectAny = 'SELECT 1 FROM error_group_changes WHERE task_id > 0 LIMIT 1';
 const lockFold = 'SELECT id FROM error_group_folds WHERE id = 1 FOR UPDATE';

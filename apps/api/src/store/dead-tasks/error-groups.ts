@@ -181,14 +181,6 @@ const selectGroupsById = `${selectGroups('PRIMARY')} WHERE g.error_group IN (?) 
 export const groupRecordOf = ({ queue, ...row }: { readonly queue: string }): ErrorGroupRecord =>
   Object.assign(groupRows.entityOf(row), { queue });
 
-const selectAfter = `
-  SELECT ${groupRows.select('g')} FROM error_groups g FORCE INDEX (PRIMARY)
-  WHERE g.error_group > ? ORDER BY g.error_group LIMIT ?`;
-
-/** Lists a page of groups by id, starting after `group`. Includes empty groups and groups of deleted queues. */
-export const listGroupsAfter = async (sql: Sql, group: string, limit: number): Promise<ErrorGroup[]> =>
-  (await sql.rows<Record<string, unknown>>(selectAfter, [bytes(group), limit])).map(groupRows.entityOf);
-
 const selectEmptyQuoting = `
   SELECT ${groupRows.select('g')} FROM error_groups g FORCE INDEX (error_groups_by_sample)
   WHERE g.dead = 0 AND g.sample_task_id IN (?)`;

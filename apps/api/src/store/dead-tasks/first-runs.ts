@@ -11,13 +11,10 @@ const firstAttemptOf = (taskId: string): string =>
  * SQL for the lease token of a task's first run. Tokens only grow, so they give the order of runs. The result is NULL
  * if the task has never failed and is not a restart.
  *
- * A restart uses the `first_token` of the task that it was restarted from (`fr`). Releases up to 0.2.0 did not store
- * that column. The fallback is the first attempt of the task that `fr` was itself restarted from, or else the first
- * attempt of `fr`.
+ * A restart uses the `first_token` of the task that it was restarted from (`fr`).
  */
 export const firstTokenOf = (task: string): string => `COALESCE(
-  (SELECT COALESCE(fr.first_token, ${firstAttemptOf('fr.restarted_from')}, ${firstAttemptOf('fr.id')})
-   FROM finished_tasks fr FORCE INDEX (PRIMARY) WHERE fr.id = ${task}.restarted_from),
+  (SELECT fr.first_token FROM finished_tasks fr FORCE INDEX (PRIMARY) WHERE fr.id = ${task}.restarted_from),
   ${firstAttemptOf(`${task}.id`)})`;
 
 /**

@@ -1,7 +1,5 @@
 /** How push targets and alert channels store their secrets. */
-import type { Sql } from '../../database/pipelined-session.js';
-import { type Keyring, noKey, type StoredSecret } from '../../shared/keyring.js';
-import { requireReplicasWith } from '../schema-floor.js';
+import { type Keyring, type StoredSecret } from '../../shared/keyring.js';
 
 export interface SigningSecrets {
   readonly secret: string;
@@ -70,11 +68,3 @@ export const convertedValuesOf = (keyring: Keyring, { row, values }: SecretColum
   Object.entries(values).map(([column, stored]) =>
     stored === null ? null : keyring.convert({ scope: `${row}/${column}`, stored }),
   );
-
-/**
- * Call this with every write of a secret. If secrets are encrypted, it keeps older replicas from serving, because they
- * cannot read them (see `schema-floor.ts`).
- */
-export const raiseFloorIfEncrypting = (sql: Sql, keyring: Keyring): void => {
-  if (keyring.firstId !== noKey) requireReplicasWith(sql, 'encryption');
-};

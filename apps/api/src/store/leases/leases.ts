@@ -48,8 +48,8 @@ export interface NewLease {
   readonly workerId: string;
   readonly startedAtMs: number;
   readonly expiresAtMs: number;
-  /** How far a keepalive extends the lease by default. Null if an older release of Spool created the lease. */
-  readonly timeoutMs: number | null;
+  /** How far a keepalive extends the lease by default. */
+  readonly timeoutMs: number;
   readonly limitKey: string | null;
   /** A hash of the id of the dequeue call that got this lease, in hexadecimal. Undefined if the call had no id. */
   readonly dequeueDigest: string | undefined;
@@ -82,7 +82,7 @@ export interface LeaseRow {
   worker_id: Buffer;
   started_at: Date;
   expires_at: Date;
-  timeout_ms: number | null;
+  timeout_ms: number;
   reserved_ids: string | null;
   reserved_at: Date | null;
 }

@@ -132,8 +132,8 @@ const periodOf = (buckets: readonly BucketRow[], fromMs: number): AttemptPeriod 
 };
 
 /**
- * Estimates each queue's last completion time as the end of its last statistics bucket with a completion. This is a
- * fallback for completions under older Spool releases, which did not record the exact time.
+ * Estimates each queue's last completion time as the end of its last statistics bucket with a completion. It serves
+ * the queues whose summary of attempts has no completion.
  */
 const readLastCompletions = async (sql: Sql, queueIds: readonly number[]): Promise<Map<number, number>> => {
   const rows = await selectEach<{ queue_id: number; width_s: number; bucket_at: Date }>(

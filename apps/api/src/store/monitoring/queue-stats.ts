@@ -33,7 +33,7 @@ export const bucketOf = (ms: number): number => {
 /**
  * Estimates a quantile in milliseconds, where `part` is from 0 to 1. Returns null for an empty histogram.
  *
- * The finer-grained `sketch` is used if it contains all durations. It may not, because Spool 0.1.0 stored no sketches.
+ * The finer-grained `sketch` is used if it contains all durations. A stored bucket may lack its sketch.
  * The fallback is to interpolate within a bucket of the histogram.
  */
 export const quantileOf = (

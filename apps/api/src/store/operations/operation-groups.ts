@@ -1,7 +1,7 @@
 /**
  * Stores the error groups of a bulk restart with `canaryPerGroup`, and each group's canary tasks: the few tasks that
- * are restarted first, as a trial. Both are stored in `operation_counts` under their own `kind` values, so earlier
- * Spool releases ignore the rows but still prune them. Lock the operation before changing these rows.
+ * are restarted first, as a trial. Both are stored in `operation_counts` under their own `kind` values.
+ * Lock the operation before changing these rows.
  */
 import type { OperationOutcome } from '@spool/contracts';
 import type { CanaryGroup, CanaryTask, PendingRestart } from '@spool/thread-engine';
@@ -68,7 +68,7 @@ const selectPending = `
   LEFT JOIN thread_holds h FORCE INDEX (PRIMARY) ON h.thread_key = o.thread_key
   WHERE o.operation_id = ? AND o.outcome = ${outcomeNumber.pending} AND o.place > ? ORDER BY o.outcome, o.place LIMIT ?`;
 /**
- * Counts an operation's tasks by error group and outcome. If an older Spool version assigned a task's group, the group
+ * Counts an operation's tasks by error group and outcome. If other rules of grouping assigned a task's group, the group
  * may be recomputed when the task dies again. A canary task must still count for the group that it tested, so the part
  * after UNION ALL adds 1 to that group and subtracts 1 from the task's current group.
  */

@@ -213,8 +213,8 @@ export type SubjectOutcome = Pick<
 > & {
   readonly previous?: PreviousValue;
   /**
-   * A replacement for the task's stored error group. Set if an older Spool version grouped the task's original error by
-   * different rules.
+   * A replacement for the task's stored error group. Set if today's rules put the task's original error into another
+   * group.
    */
   readonly regroupedAs?: string;
 };

@@ -29,11 +29,7 @@ export interface StoredParameters extends OperationParameters {
   readonly canaryPerGroup?: number | undefined;
 }
 
-/**
- * The action name that is stored instead of `restart` if the operation has `canaryPerGroup`. A replica on release 0.5.0
- * does not know this name, so it leaves the operation alone. With the name `restart`, that replica would ignore
- * `canaryPerGroup` and restart every task.
- */
+/** The action name that is stored instead of `restart` if the operation has `canaryPerGroup`. */
 export const restartByGroup = 'recover';
 
 /** Converts a stored action name to the name that the API uses. */
@@ -49,8 +45,7 @@ export class OperationRecord {
   @Column('varchar') declare readonly state: OperationState;
   /** Selects the tasks or threads to act on. It was validated before it was stored, so reads do not check it again. */
   @JsonColumn('filter') declare readonly filter: OperationFilter;
-  /** Null if an earlier version of Spool created the operation. */
-  @JsonColumn('parameters') declare readonly parameters: StoredParameters | null;
+  @JsonColumn('parameters') declare readonly parameters: StoredParameters;
   @Column('varchar') declare readonly reason: string | null;
   @BytesTextColumn('created_by') declare readonly createdBy: string;
   @Column('int', { name: 'rate_per_second' }) declare readonly ratePerSecond: number | null;
@@ -121,8 +116,8 @@ const countCreation = 'UPDATE operation_creations SET count = count + 1 WHERE id
 
 /**
  * Serializes the creation of restart and delete operations, so that each new operation sees which tasks earlier
- * operations cover. Releases up to 0.5.0 take this lock for every kind of operation. The row is updated rather than
- * just locked, because cluster nodes detect conflicts only between writes.
+ * operations cover. The row is updated rather than just locked, because cluster nodes detect conflicts only between
+ * writes.
  */
 export const lockCreation = async (sql: Sql): Promise<void> => {
   await sql.change(countCreation);
@@ -131,7 +126,7 @@ export const lockCreation = async (sql: Sql): Promise<void> => {
 /** Inserts an operation without any tasks yet, and returns its id. */
 export const insertOperation = async (sql: Sql, operation: NewOperation): Promise<string> => {
   const { insertId } = await sql.change(insertOne, [
-    operation.parameters?.canaryPerGroup === undefined ? operation.action : restartByGroup,
+    operation.parameters.canaryPerGroup === undefined ? operation.action : restartByGroup,
     attention.work,
     JSON.stringify(operation.filter),
     JSON.stringify(operation.parameters),

@@ -41,7 +41,7 @@ export const findPendingOperations = async (
 
 /**
  * Stands in for operations that the caller may not see. The fields are empty strings rather than missing, because
- * clients written for release 0.5.0 expect them.
+ * the API requires them.
  */
 const hiddenOperations: PendingOperation = { id: '', action: '', createdBy: '', hidden: true };
 

@@ -3,7 +3,6 @@ import type { Keyring } from '../../shared/keyring.js';
 import type { QueueRecord } from '../queues/queues.js';
 import {
   convertedValuesOf,
-  raiseFloorIfEncrypting,
   RowSecrets,
   type SecretColumns,
   type SigningRow,
@@ -23,8 +22,8 @@ export interface PushAddress {
  */
 export interface PushTarget extends PushAddress, SigningSecrets {
   /**
-   * Tasks enqueued up to this time are pushed with the shorter `webhook-id` header that Spool 0.2.0 used. Null if push
-   * was set up for the queue under a later version.
+   * Tasks enqueued up to this time keep the shorter `webhook-id` header, under which their receiver may already know
+   * them. Null if the queue has no such tasks.
    */
   readonly shortIdsUntilMs: number | null;
   /** The database's time when the row was read. */
@@ -93,7 +92,6 @@ export const storePushTarget = (
   const secrets = new RowSecrets(keyring, rowName(queueId));
   const address = [secrets.seal('url', target.url), secrets.seal('headers', JSON.stringify(target.headers))];
   sql.defer(upsert, [queueId, ...address, ...secrets.sealSigning(target)]);
-  raiseFloorIfEncrypting(sql, keyring);
 };
 
 const columnsOf = (queueId: number, { url, headers, secret, previous_secret }: TargetRow): SecretColumns => ({
@@ -116,7 +114,6 @@ export const convertPushSecrets = async (sql: Sql, keyring: Keyring, queueId: nu
   const [row] = await sql.rows<TargetRow>(selectByQueue, [queueId]);
   if (row === undefined) return;
   sql.defer(updateSecrets, [...convertedValuesOf(keyring, columnsOf(queueId, row)), queueId]);
-  raiseFloorIfEncrypting(sql, keyring);
 };
 
 export const removePushTarget = (sql: Sql, queueId: number): void => sql.defer(deleteByQueue, [queueId]);

@@ -1,4 +1,4 @@
-import { defaultsOfStoredQueues, type QueueConfiguration, withoutUnusedSettings } from '@spool/contracts';
+import { queueConfiguration, type QueueConfiguration } from '@spool/contracts';
 import { isLimiting, type Overridden } from '@spool/thread-engine';
 import { AfterLoad, Column, Entity, MoreThan, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -15,15 +15,16 @@ import {
 import { readClock } from '../sql/clock.js';
 import type { ThreadScope } from '../threads/threads.js';
 
-const laterDefaults = defaultsOfStoredQueues();
+const defaults = queueConfiguration.parse({});
 
-/** Fills in defaults for the settings that did not exist yet when the configuration was stored. */
-const withLaterSettings = (stored: unknown): QueueConfiguration =>
-  Object.assign({}, laterDefaults, stored as QueueConfiguration);
+/** A stored configuration can lack a setting that has its default. */
+const withDefaults = (stored: unknown): QueueConfiguration => Object.assign({}, defaults, stored);
 
 /** `keepDead` is stored in a column of its own. */
-const toStored = (configuration: QueueConfiguration): unknown =>
-  withoutUnusedSettings({ ...configuration, retention: { ...configuration.retention, keepDead: undefined } });
+const toStored = (configuration: QueueConfiguration): unknown => ({
+  ...configuration,
+  retention: { ...configuration.retention, keepDead: undefined },
+});
 
 /** Whether a configuration has a limit that can hold a task back. A breaker counts as a limit (ADR 37). */
 export const hasLimits = ({ limits, breaker }: QueueConfiguration): boolean =>
@@ -48,7 +49,7 @@ export class QueueRecord {
   @PrimaryColumn('int') declare readonly id: number;
   @Column('varchar') declare readonly name: string;
   /** The queue's settings. They were validated before they were stored, so reads do not check them again. */
-  @JsonColumn('configuration', withLaterSettings, toStored)
+  @JsonColumn('configuration', withDefaults, toStored)
   declare readonly configuration: QueueConfiguration;
   @FlagColumn('keeps_dead') declare readonly keepsDead: boolean;
   /**
@@ -60,10 +61,7 @@ export class QueueRecord {
   @Column('int', { name: 'overrides_version' }) declare readonly overridesVersion: number;
   @FlagColumn('paused') declare readonly isPaused: boolean;
   @Column('varchar', { name: 'pause_reason' }) declare readonly pauseReason: string | null;
-  /**
-   * When the queue was paused. Null if it is not paused, or if an older Spool version paused it without storing the
-   * time.
-   */
+  /** When the queue was paused. Null if it is not paused, or if the time is unknown. */
   @TimeColumn('paused_at') declare readonly pausedAtMs: number | null;
   @Column('int') declare readonly version: number;
   @TimeColumn('created_at') declare readonly createdAtMs: number;

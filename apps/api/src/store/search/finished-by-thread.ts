@@ -97,7 +97,7 @@ const toCompletion = (row: CompletionRow): Completion => ({
   endedAtMs: row.finished_at.getTime(),
 });
 
-/** The default `finished_hour`. Releases up to 0.4.0 do not set the column, so all their tasks have this value. */
+/** The default `finished_hour`. Rows from before the column have it, because no migration rewrites this table. */
 const noHour = 0;
 const hoursPerStatement = 500;
 

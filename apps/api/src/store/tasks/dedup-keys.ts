@@ -28,9 +28,8 @@ interface KeyRow {
 const idBytes = 8;
 
 /**
- * Encodes the digest of a task's content for storage, prefixed with the task's id. Older Spool versions do not update
- * the digest when they reuse a dedup key for a new task. The prefix then differs from the row's `task_id`, which shows
- * that the digest is stale.
+ * Encodes the digest of a task's content for storage, prefixed with the task's id. A prefix that differs from the
+ * row's `task_id` shows that the digest belongs to an earlier task with the same key.
  */
 const storedDigest = (taskId: string, digest: string): Buffer => {
   const id = Buffer.alloc(idBytes);

@@ -83,8 +83,7 @@ export interface ThreadRow {
 
 /**
  * Selects a thread's `line_start` (a lower bound for its tasks' scheduled times) and its change counter `decisions`.
- * Older Spool versions change threads without updating the bound, so it reads as NULL if the counter has moved since
- * the bound was written.
+ * The bound reads as NULL if the counter has moved since the bound was written, because that change may have outdated it.
  */
 export const lineColumns = (alias: string): string =>
   `IF(${alias}.line_decisions = ${alias}.decisions, ${alias}.line_start, NULL) AS line_start, ${alias}.decisions`;

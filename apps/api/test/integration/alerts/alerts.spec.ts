@@ -99,15 +99,22 @@ describe('A webhook', () => {
     }
   });
 
-  it('hears of a full queue once, in an alert that a replica of 0.3.0 neither sees nor overwrites', async () => {
+  it('hears of a full queue once, also if the last release has stored the alert apart', async () => {
     const { queue, summaries } = await watch();
     await here.putQueue(queue, { limits: { maxLive: 1 } });
     const { id } = await here.enqueue(queue);
     await runOnThree();
     const [{ told }] = await readRows(spool, 'SELECT told FROM alert_channels');
-    expect(JSON.parse(told).alerts).toEqual([]);
-    await byHand(spool, 'UPDATE alert_channels SET told = ?', ['{"lastMessageAtMs":1,"alerts":[]}']);
+    const state = JSON.parse(told);
+    expect(state.alerts).toMatchObject([{ kind: 'full-queue' }]);
+    await byHand(spool, 'UPDATE alert_channels SET told = ?, told_newer_kinds = ?', [
+      JSON.stringify({ ...state, alerts: [] }),
+      JSON.stringify(state.alerts),
+    ]);
     await runOnThree();
+    expect(await readRows(spool, 'SELECT told_newer_kinds FROM alert_channels')).toEqual([
+      { told_newer_kinds: null },
+    ]);
     await here.delete([id]);
     await runOnThree();
     expect(summaries()).toEqual(

@@ -190,7 +190,7 @@ describe('The commit markers', () => {
     expect(await busy()).toEqual([queue]);
   });
 
-  it('are not read for a while if each poll finds one of an older replica', async () => {
+  it('are not read for a while if each poll finds one that names no queue', async () => {
     const busy = await watch(await makeDelayed(1));
     const reads = countStatements(spool.database, /made_at, queue_ids FROM/);
     const scans = countStatements(spool.database, /AS due_in/);

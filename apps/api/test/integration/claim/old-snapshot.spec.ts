@@ -85,7 +85,7 @@ describe('A replica with a bookmark', () => {
     expect(await store.complete([early])).toEqual([third]);
   });
 
-  it('does not trust the start of a line after a decision of an older release', async () => {
+  it('does not trust the start of a line after a decision that has not stored it', async () => {
     const members = [1_000, 2_000, 3_000].map((scheduledAtMs) => ({ thread: 't', scheduledAtMs }));
     const [first = '', , third] = await store.enqueue(members);
     await store.take(1);

@@ -106,7 +106,7 @@ describe('Enqueues with an Idempotency-Key that share a transaction', () => {
     expect(await storedPayloads(queue)).toEqual(['old', 'plain']);
   });
 
-  it('store the response without its payload, as 0.4.0 reads it, and repeat its text', async () => {
+  it('store the response without its payload, and repeat its text', async () => {
     const queue = await here.makeQueue();
     const call: Keyed = ['a', { tags: ['vip'] }];
     const [first] = await together(queue, [call]);

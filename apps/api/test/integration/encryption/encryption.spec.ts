@@ -13,7 +13,6 @@ import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { readConfig } from '../../../src/config/config.js';
 import { createApplication } from '../../../src/create-application.js';
 import { Database } from '../../../src/database/database.js';
-import { WidenSecrets1764782000000 } from '../../../src/database/migrations/1764782000000-widen-secrets.js';
 import { testMessageOf } from '../../../src/features/alerts/message.js';
 import { SendAlerts } from '../../../src/features/alerts/send-alerts.job.js';
 import { ConvertSecrets } from '../../../src/features/encryption/convert-secrets.job.js';
@@ -87,8 +86,6 @@ const storedSecretsOf = ({ query }: Replica) =>
     query('SELECT url, headers, secret, previous_secret FROM push_targets'),
     query('SELECT url, secret, previous_secret FROM alert_channels ORDER BY name'),
   ]);
-const floorOf = async ({ query }: Replica) =>
-  Number((await query('SELECT floor FROM schema_floor'))[0].floor);
 
 const pushOf = (secret: string) => ({
   url: `${receiver.url.replace('//', '//planted-user:planted-password@')}?token=planted-query`,
@@ -140,7 +137,6 @@ beforeEach(async () => {
   receiver = await startReceiver();
   plain = await start('none');
   for (const table of ['queues', 'push_targets', 'alert_channels']) await plain.query(`DELETE FROM ${table}`);
-  await plain.query('UPDATE schema_floor SET floor = 1764630000000');
 });
 
 afterEach(async () => {
@@ -151,14 +147,12 @@ afterEach(async () => {
 describe('With a key', () => {
   it.each(['written with it', 'converted to it'])('no table has a secret that was %s', async (how) => {
     const writer = how === 'written with it' ? await restart(plain, oldKey) : plain;
-    expect(await floorOf(writer)).toBe(1_764_630_000_000);
     const secrets = await plant(writer);
     expect((await dumpOf(writer)).includes('planted-')).toBe(writer === plain);
     const replica = writer === plain ? await restart(plain, oldKey) : writer;
     await expectWorking(replica, secrets);
     const dump = await dumpOf(replica);
     for (const text of ['planted-', 'whsec_', oldKey]) expect(dump).not.toContain(text);
-    expect(await floorOf(replica)).toBe(1_764_782_000_000);
   });
 
   it('the longest address, headers and secret fit', async () => {
@@ -188,23 +182,6 @@ describe('With a key', () => {
       'Every secret is encrypted with the first key: no other key is needed.',
     ]);
     await expectWorking(await restart(second, nextKey), secrets);
-  });
-
-  it('the migration is reverted only after none has decrypted the secrets', async () => {
-    const encrypting = await restart(plain, oldKey);
-    const secrets = await plant(encrypting);
-    const migration = withoutRecording(new WidenSecrets1764782000000());
-    const migrate = async ({ database }: Replica, step: 'up' | 'down') => {
-      const runner = database.dataSource.createQueryRunner();
-      await migration[step](runner).finally(() => runner.release());
-    };
-    await expect(migrate(encrypting, 'down')).rejects.toThrow('SPOOL_ENCRYPTION_KEY=none,<key>');
-    const replica = await restart(await restart(encrypting, 'none', oldKey));
-    await expectWorking(replica, secrets);
-    await migrate(replica, 'down');
-    await migrate(replica, 'up');
-    expect(await floorOf(replica)).toBe(1_764_771_000_000);
-    expect((await replica.client.queues.pushSecret('pushed')).secret).toBe(secrets.push[1]);
   });
 });
 

@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
-import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
 import { expireLeases } from '@spool/test-bed/support/eventually.js';
 import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
@@ -74,19 +74,6 @@ describe('the setting', () => {
       expect([status, body.errors[0].path]).toEqual([400, '/lookahead']);
     expect((await here.queue(queue)).lookahead).toBe(100);
     expect((await here.task(ids[0])).state).toBe('ENQUEUED');
-  });
-
-  it('is stored only where it is used, and raises the schema floor then', async () => {
-    const floorOf = async () => Number((await readRows(spool, 'SELECT floor FROM schema_floor'))[0].floor);
-    await byHand(spool, 'UPDATE schema_floor SET floor = 1764630000000');
-    const queue = await here.makeQueue();
-    const [{ configuration }] = await readRows(spool, 'SELECT configuration FROM queues WHERE name = ?', [
-      queue,
-    ]);
-    expect(configuration).not.toContain('lookahead');
-    expect([(await here.queue(queue)).lookahead, await floorOf()]).toEqual([0, 1_764_630_000_000]);
-    await here.call('PATCH', `/v1/queues/${queue}`, { lookahead: 250 });
-    expect([(await here.queue(queue)).lookahead, await floorOf()]).toEqual([250, 1_764_770_000_000]);
   });
 });
 

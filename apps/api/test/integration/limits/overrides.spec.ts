@@ -250,11 +250,9 @@ describe('Overrides', () => {
     expect(await countRows(spool, 'overrides WHERE limit_key = ?', [keys[3]])).toBe(0);
   });
 
-  it('raise the schema floor, and are in the audit log', async () => {
+  it('are in the audit log', async () => {
     const queue = await makeQueue();
     const paused = await change(queue, 'pause', { reason: 'floods' });
-    const [{ floor }] = await readRows(spool, 'SELECT floor FROM schema_floor');
-    expect(Number(floor)).toBe(1_764_797_000_000);
     expect((await here.call('GET', `/v1/activity?queue=${queue}`)).body.items[0]).toMatchObject({
       action: 'limit-key.pause',
       reason: 'floods',

@@ -48,10 +48,8 @@ describe('A queue with maxLive (L8)', () => {
     for (const wrong of [0, 1.5, '3', 1_000_000_001]) expect((await limit(queue, wrong)).status).toBe(400);
   });
 
-  it('keeps older replicas out, and costs nothing to claims or to other queues', async () => {
+  it('costs nothing to claims or to other queues', async () => {
     const [queue, other] = [await here.makeQueue({ limits: { maxLive: 1 } }), await here.makeQueue()];
-    const [{ floor }] = await spool.database.read((sql) => sql.rows('SELECT floor FROM schema_floor'));
-    expect(Number(floor)).toBe(1_764_789_000_000);
     expect(await spool.database.read((sql) => findQueue(sql, queue))).toMatchObject({ hasHadLimits: false });
     const rows = jest.spyOn(PipelinedSession.prototype, 'rows');
     for (const name of [queue, other]) await send(name);

@@ -33,7 +33,7 @@ const readIndexes = async (): Promise<string[]> => {
 
 class Interruption extends Error {}
 
-it('IndexTypes continues after each of its changes, up and down, and always leaves 0.8.0 its index', async () => {
+it('IndexTypes continues after each of its changes, and always leaves the claims their index', async () => {
   await migrateUp(dataSource());
   const runner = dataSource().createQueryRunner();
   const interrupting: QueryRunner = Object.create(runner, {
@@ -46,13 +46,13 @@ it('IndexTypes continues after each of its changes, up and down, and always leav
     },
   });
   let tasks = 0;
-  /** Repeats a direction until it ends, and returns the indexes after each interruption. */
-  const statesOf = async (direction: 'up' | 'down'): Promise<string[][]> => {
+  /** Repeats the migration until it ends, and returns the indexes after each interruption. */
+  const statesOf = async (): Promise<string[][]> => {
     const states: string[][] = [];
     // The bound ends a migration that repeats a change.
     while (states.length < 5) {
       try {
-        await new IndexTypes1764800000000()[direction](interrupting);
+        await new IndexTypes1764800000000().up(interrupting);
         break;
       } catch (error) {
         if (!(error instanceof Interruption)) throw error;
@@ -68,9 +68,8 @@ it('IndexTypes continues after each of its changes, up and down, and always leav
   const ready = isOceanBase() ? readyColumns : `${readyColumns}, limit_key`;
   const halfway = isOceanBase() ? [] : [[ready, '']];
   try {
-    expect(await statesOf('up')).toEqual([...halfway, [ready, typeColumns]]);
+    expect(await statesOf()).toEqual([...halfway, [ready, typeColumns]]);
     expect(await countIn('tasks_by_type')).toBe(tasks);
-    expect(await statesOf('down')).toEqual([...halfway, [readyColumns, '']]);
   } finally {
     await runner.release();
   }

@@ -10,11 +10,11 @@ import {
   type TestSpool,
 } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { ErrorGroupFolding } from '../../../src/core/error-groups.js';
 import { connectDataSource } from '../../../src/database/data-source.js';
 import { migrations } from '../../../src/database/migrations/index.js';
 import { migrateDown, migrateUp } from '../../../src/database/run-migrations.js';
 import { leaseKeyOf } from '../../../src/store/leases/leases.js';
-import { floors } from '../../../src/store/schema-floor.js';
 import { threadKeyOf } from '../../../src/store/threads/threads.js';
 import { SteadyLoad } from '../../support/traffic.js';
 
@@ -49,6 +49,7 @@ const migrateTo = async (count: number): Promise<void> => {
 };
 
 const steps = migrations.map((_, index) => index + 1);
+const revertible = migrations.filter(({ prototype }) => 'down' in prototype);
 
 /** A migration of a later version. */
 const nextMigration = 'AddNextVersion9999999999999';
@@ -176,7 +177,7 @@ describe('A database of the first migration, with rows of each kind', () => {
       await migrateTo(count);
       expect(await readFirstRows(columns)).toEqual(before);
     }
-    for (const _ of steps.slice(1)) {
+    for (const _ of revertible) {
       await migrateDown(dataSource);
       expect(await readFirstRows(columns)).toEqual(before);
     }
@@ -282,14 +283,11 @@ const watchedRunner = (
 };
 
 describe('The migrations', () => {
-  it('continue after an interruption at any statement, up and down, and so do ids and tokens @nightly', async () => {
+  it('continue after an interruption at any statement, up and down @nightly', async () => {
     await migrateUp(dataSource);
     const whole = await readSchemaText();
-    await dataSource.query('ALTER TABLE tasks AUTO_INCREMENT = 7000');
-    await dataSource.query('ALTER TABLE leases AUTO_INCREMENT = 9000');
-    expect(await nextIds()).toEqual([7_000n, 9_000n]);
-    for (const _ of steps) await migrateDown(dataSource);
-    expect((await tableNames()).sort()).toEqual(['migrations', 'next_ids']);
+    for (const table of await tableNames())
+      if (table !== 'migrations') await dataSource.query(`DROP TABLE ${table}`);
 
     const runner = dataSource.createQueryRunner();
     const runInterrupted = async (step: (watched: typeof runner) => Promise<unknown>): Promise<void> => {
@@ -305,24 +303,78 @@ describe('The migrations', () => {
     const inOrder = migrations.map((migration) => new migration());
     for (const migration of inOrder) await runInterrupted((watched) => migration.up(watched));
     expect(await readSchemaText()).toEqual(whole);
-    expect(await nextIds()).toEqual([7_001n, 9_001n]);
-    for (const migration of inOrder.toReversed()) await runInterrupted((watched) => migration.down(watched));
-    for (const migration of inOrder) await migration.up(runner);
+    const newest = inOrder.slice(-revertible.length);
+    for (const migration of newest.toReversed()) await runInterrupted((watched) => migration.down(watched));
+    for (const migration of newest) await migration.up(runner);
     expect(await readSchemaText()).toEqual(whole);
     await runner.release();
   });
 
-  it('lower the floor of each feature when they are reverted, so that the older release starts again', async () => {
+  it('raise the floor to the newest migration of the last release, and can be reverted down to it', async () => {
+    const floorOf = async () => Number((await dataSource.query('SELECT floor FROM schema_floor'))[0].floor);
     await migrateUp(dataSource);
-    const ofFeatures = Object.values(floors);
-    await dataSource.query('UPDATE schema_floor SET floor = ?', [Math.max(...ofFeatures)]);
-    const timestamps = migrations.map(({ name }) => Number(name.slice(-13)));
-    for (const reverted of timestamps.filter((one) => one >= Math.min(...ofFeatures)).toReversed()) {
-      await migrateDown(dataSource);
-      const [{ floor }] = await dataSource.query('SELECT floor FROM schema_floor');
-      const needed = Math.max(1_764_630_000_000, ...ofFeatures.filter((one) => one < reverted));
-      expect({ reverted, floor: Number(floor) }).toEqual({ reverted, floor: needed });
-    }
+    expect(await floorOf()).toBe(1_764_801_000_000);
+    for (const _ of revertible) await migrateDown(dataSource);
+    expect(await dataSource.query('SELECT name FROM migrations ORDER BY timestamp DESC LIMIT 1')).toEqual([
+      { name: 'NameQueuesInMarkers1764801000000' },
+    ]);
+    expect(await floorOf()).toBe(1_764_797_000_000);
+  });
+
+  it('continue the ids and tokens that a revert of all migrations has saved', async () => {
+    await dataSource.query('CREATE TABLE next_ids (name VARCHAR(20) PRIMARY KEY, next_id BIGINT UNSIGNED)');
+    await dataSource.query("INSERT INTO next_ids VALUES ('tasks', 7000), ('leases', 9000)");
+    await migrateUp(dataSource);
+    expect(await nextIds()).toEqual([7_000n, 9_000n]);
+  });
+
+  it('complete the rows that older releases wrote', async () => {
+    await migrateTo(1);
+    await fillFirstSchema();
+    await migrateTo(migrations.length - revertible.length);
+    const views = [
+      'state:done',
+      'queue:a  state:"done" type:b',
+      'error:"x state:done y" state:dead',
+      'state:undone',
+      'state:done error:'.padEnd(1_000, 'x'),
+    ];
+    for (const [index, filter] of views.entries())
+      await dataSource.query(
+        'INSERT INTO saved_views (operator_id, name, filter, shared) VALUES (1, ?, ?, 0)',
+        [index, filter],
+      );
+    // More restarted tasks than one page of the migration holds, all with one time.
+    const ids = Array.from({ length: 1_200 }, (_, index) => 100 + index);
+    await dataSource.query(
+      `INSERT INTO finished_tasks (id, ${carriedColumns}, state, finished_at) VALUES ${ids.map((id) => `(${id}, ${carried(null, 1)}, 2, ${time})`).join(', ')}`,
+    );
+    await dataSource.query(
+      `INSERT INTO failed_attempts (task_id, attempt, token, lapsed, worker_id, started_at, ended_at, error_message)
+       SELECT id, 1, id + 5000, 0, 'w', ${time}, ${time}, 'x' FROM finished_tasks WHERE id >= 100`,
+    );
+    await dataSource.query('UPDATE finished_tasks SET restarted_from = 100 WHERE id = 1299');
+    await dataSource.query(
+      `INSERT INTO error_groups (error_group, queue_id, error_type, message, dead, threads, first_seen_at, last_seen_at, sample_task_id)
+       VALUES (X'0A02030405060708', 1, 'Gone', 'of a deleted task', 0, 0, ${time}, ${time}, 99)`,
+    );
+
+    await migrateUp(dataSource);
+
+    const column = async (query: string) => (await dataSource.query(query)).flatMap(Object.values);
+    expect(await column('SELECT filter FROM saved_views ORDER BY id')).toEqual([
+      'state:completed',
+      'queue:a  state:completed type:b',
+      ...views.slice(2),
+    ]);
+    expect(await column('SELECT timeout_ms FROM leases')).toEqual([firstConfiguration.keepaliveTimeoutMs]);
+    expect(await column('SELECT first_token FROM finished_tasks WHERE id >= 100 ORDER BY id')).toEqual(
+      ids.map((id) => String((id === 1_299 ? 100 : id) + 5_000)),
+    );
+    await new ErrorGroupFolding((await serve()).database).catchUp();
+    expect(
+      await dataSource.query('SELECT error_type, message, dead FROM error_groups WHERE sample_task_id = 99'),
+    ).toEqual([{ error_type: null, message: '', dead: '0' }]);
   });
 
   it('keep what the previous version needs, unless they raise the floor first', async () => {

@@ -5,8 +5,6 @@ import { once } from 'node:events';
 import { describe, expect, it } from '@jest/globals';
 import { programOf } from '@spool/test-bed/replica.js';
 import type { QueryRunner } from 'typeorm';
-import { IndexFinishedTasks1764794000000 } from '../../../src/database/migrations/1764794000000-index-finished-tasks.js';
-import { migrateDown } from '../../../src/database/run-migrations.js';
 import { allIndexes, setUpUpgrade } from '../../support/upgrade.js';
 
 const upgrade = setUpUpgrade();
@@ -86,21 +84,20 @@ describe('The build of an index', () => {
 });
 
 describe('A migration', () => {
-  it('steps back on its way down too, and says what it can without the privilege PROCESS', async () => {
-    await upgrade.migrateWith([IndexFinishedTasks1764794000000]);
+  it('says what it can without the privilege PROCESS', async () => {
     const url = await upgrade.createUser();
     const reader = await upgrade.openTransaction(url);
     const reading = reader.query("SELECT SLEEP(4), 'a payload'");
     const stopWriting = await upgrade.startWriting();
-    const reverting = upgrade.migrate(url, migrateDown);
+    const migrating = upgrade.migrate(url);
     await upgrade.untilSaid('without the PROCESS privilege');
     await reading;
     await reader.rollback();
-    await reverting;
+    await migrating;
     expect(await stopWriting()).toBeLessThan(longestWaitMs);
     expect(upgrade.said).toContain(`It may be waiting for connection ${reader.threadId} (`);
     expect(upgrade.said).not.toContain('a payload');
-    expect(await upgrade.indexes()).toEqual(['PRIMARY', 'finished_tasks_by_end']);
+    expect(await upgrade.indexes()).toEqual(allIndexes);
   });
 
   it('rebuilds a table online where the server cannot add a column instantly', async () => {

@@ -61,7 +61,7 @@ describe('A filter that names nothing', () => {
   ])('cannot come about through an empty %s: %j', async (name, value) => {
     const queue = await here.makeQueue();
     const { status, body } = await post({ action: 'delete', filter: { queue, [name]: value }, maxCount: 9 });
-    expect([status, body.errors[0].path]).toEqual([400, expect.stringContaining(`/filter/${name}`)]);
+    expect([status, body.errors[0].path]).toEqual([400, expect.stringContaining(`/filter/${String(name)}`)]);
   });
 });
 

@@ -62,17 +62,6 @@ const makeJoin = async (queue: string, count: number) => {
 };
 
 describe('An erasure (R32)', () => {
-  it('raises the schema floor, which its preview does not', async () => {
-    const floor = async () => {
-      const [row] = await readRows<{ floor: string }>(spool, 'SELECT floor FROM schema_floor WHERE id = 1');
-      return Number(row.floor);
-    };
-    await operations.preview(erasureOf({ type: 'none' }));
-    expect(await floor()).toBeLessThan(1_764_788_000_000);
-    await operations.run(erasureOf({ type: 'none' }));
-    expect(await floor()).toBe(1_764_788_000_000);
-  });
-
   it.each(['tag', 'threadId', 'limitKey'])(
     'takes the tasks of a %s in every state, and no others',
     async (name) => {

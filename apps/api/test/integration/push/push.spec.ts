@@ -291,13 +291,10 @@ describe('The secrets of a push', () => {
     expect(body.errors).toMatchObject([{ path: '/push/secret' }]);
   });
 
-  it('are deleted with the push, which had raised the schema floor', async () => {
+  it('are deleted with the push', async () => {
     const { queue } = await makePush();
     await spool.call('DELETE', `/v1/queues/${queue}`);
     expect(await readRows(spool, 'SELECT 1 FROM push_targets')).toEqual([]);
-    expect(Number((await readRows(spool, 'SELECT floor FROM schema_floor'))[0].floor)).toBeGreaterThanOrEqual(
-      1_764_771_000_000,
-    );
   });
 });
 

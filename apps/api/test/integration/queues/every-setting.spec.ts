@@ -71,8 +71,8 @@ describe('Every setting of a queue', () => {
     );
   });
 
-  // Older replicas refuse to patch a row with any other member, so these expectations never grow.
-  it('is stored by default only if older replicas know it: give a new member of a group no default', async () => {
+  // The last release refuses to patch a row with a member that it does not know.
+  it('is stored by default only if the last release knows it: give a new member of a group no default', async () => {
     const known = {
       maxAttempts: 5,
       backoff: { type: 'exponential', initialMs: 1_000, factor: 2, maxMs: 3_600_000, jitter: 0 },
@@ -89,6 +89,10 @@ describe('Every setting of a queue', () => {
       inheritPriority: false,
       threadScope: 'installation',
       description: '',
+      lookahead: 0,
+      push: null,
+      ttlMs: null,
+      onExpiry: 'die',
     };
     expect(await storedIn('queues', 'plain')).toEqual(known);
     await spool.call('PUT', '/v1/queues/groups', groups);
@@ -141,7 +145,7 @@ describe('Every setting of a schedule', () => {
       );
   });
 
-  it('is stored by default only if older replicas know it: give a new setting no default', async () => {
+  it('is stored by default only if the last release knows it: give a new setting no default', async () => {
     await spool.call('PUT', '/v1/schedules/plain', plain);
     expect(await storedIn('schedules', 'plain')).toEqual({
       task: { type: null, threadId: null },

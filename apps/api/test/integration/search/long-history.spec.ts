@@ -9,7 +9,6 @@ import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { hourMs, idsOf, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { SpanIds } from '../../../src/features/search/span-ids.job.js';
-import { Cursors, idValue } from '../../../src/shared/cursor.js';
 import type { TaskSelection } from '../../../src/store/search/task-conditions.js';
 import { searchTasks } from '../../../src/store/search/task-search.js';
 import { taskTables } from '../../../src/store/tasks/task-views.js';
@@ -62,7 +61,7 @@ beforeAll(async () => {
     queueIds[name] = id;
   await fill('tasks', { ready_at: 'NULL' }, 'id % 10 = 0');
   await fill('dead_tasks', { died_at: 'at', error_message: "'Refused'" }, 'id % 10 = 1');
-  // Every seventh task was completed by a replica of 0.4.0.
+  // Every seventh task is from before the column `finished_hour`.
   const hour = "IF(id % 7 = 0, 0, TIMESTAMPDIFF(HOUR, '1970-01-01', at))";
   const state = 'IF(id % 10 = 5, 4, 1)';
   await fill('finished_tasks', { state, finished_at: 'at', finished_hour: hour }, 'id % 10 > 1');
@@ -158,15 +157,6 @@ describe('A thread among many finished tasks', () => {
     expect(
       (await calls.pages(threadHistory, `${path}&from=${timeOf(50_000)}`)).flat().map(({ taskId }) => taskId),
     ).toEqual(await idsWhere('id % 4 = 2 AND id BETWEEN 50000 AND 60000', ['finished_tasks']));
-  });
-
-  it('continues its history at a cursor where 0.4.0 had stopped to search', async () => {
-    const cursor = spool.application.app
-      .get(Cursors)
-      .page<string[]>('thread-history', { threadId: 'customer', limit: 50 }, [idValue])
-      .cursorAt([String(Date.parse(timeOf(15_000))), '0', '0', '0', '0', '0']);
-    const { items } = await calls.read(threadHistory, `/v1/threads/customer/history?cursor=${cursor}`);
-    expect(items.map(({ taskId }) => taskId)).toEqual(['12003', '4003']);
   });
 
   it('counts the tasks that ran past its dead task, however long ago', async () => {

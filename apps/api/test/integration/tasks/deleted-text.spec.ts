@@ -313,17 +313,6 @@ describe('R8: an error group', () => {
     await remove(last, queue);
     expect(await read()).toMatchObject({ count: 0, errorType: null, message: '' });
   });
-
-  it('loses the text that an older release has left in it', async () => {
-    const [mark, queue] = [newMark(), await here.makeQueue()];
-    await here.delete(await makeDead(here, queue, [{}]));
-    await die(queue, 'Ann');
-    const before = await here.deadGroups(queue);
-    await byHand(spool, 'UPDATE error_groups SET message = ?', [mark]);
-    await run(PruneQuotes);
-    expect(await columnsWith(spool, mark)).toEqual([]);
-    expect(await here.deadGroups(queue)).toEqual(before);
-  });
 });
 
 describe('The id of a deleted task', () => {

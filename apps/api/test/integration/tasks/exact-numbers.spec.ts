@@ -1,9 +1,8 @@
-// @nightly It starts a replica for each way to raise the floor, and restores a backup.
+// @nightly It starts further replicas, and restores a backup.
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { routes } from '@spool/contracts';
-import { type Call, callerOf } from '@spool/test-bed/caller.js';
-import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
+import { type Call } from '@spool/test-bed/caller.js';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
 import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { loopbackAllowed } from '@spool/test-bed/support/push-receiver.js';
@@ -60,69 +59,6 @@ const startOther = async (settings = {}): Promise<string> => {
   cleanUps.push(() => application.close());
   return await application.listen();
 };
-
-describe('The floor of the schema', () => {
-  const [before, raised] = [1_764_786_000_000, 1_764_787_000_000];
-  const readFloor = async () =>
-    Number(
-      (await readRows<{ floor: string }>(spool, 'SELECT floor FROM schema_floor WHERE id = 1'))[0]?.floor,
-    );
-  /** A replica raises the floor only once, so each test has its own. */
-  const startLow = async () => {
-    await byHand(spool, 'UPDATE schema_floor SET floor = ? WHERE id = 1', [before]);
-    const call = callerOf(await startOther(), spool.apiKey);
-    return (json: string) => new TaskCalls(sending(json, header, call));
-  };
-  const running = async (queue: string, task = {}) => {
-    await plain.enqueue(queue, task);
-    return [await plain.takeOne(queue)];
-  };
-
-  it.each(
-    Object.entries<(calls: TaskCalls, queue: string) => Promise<unknown>>({
-      'a payload': (calls, queue) => calls.enqueue(queue, { payload }),
-      'a replacement': async (calls, queue) => {
-        await plain.enqueue(queue, { dedupKey: 'k' });
-        await calls.enqueueBatch(queue, [{ payload, dedupKey: 'k', dedupMode: 'replace' }]);
-      },
-      'a final task': ({ call }, queue) =>
-        call('POST', `/v1/queues/${queue}/tasks/batch`, {
-          tasks: [{ payload: 1 }],
-          join: { task: { payload } },
-        }),
-      'a schedule': ({ call }, queue) =>
-        new ScheduleCalls(call).make({ queue, task: { payload }, paused: true }),
-      progress: async (calls, queue) => calls.keepalive(await running(queue), { progress: payload }),
-      'a result': async (calls, queue) => calls.complete(await running(queue), { result: payload }),
-      'a result that is only awaited': async (calls, queue) => {
-        await plain.putQueue(queue, { retention: { completedMs: 0 } });
-        await calls.complete(await running(queue, { awaited: true }), { result: payload });
-      },
-      'an edit': async (calls, queue) => {
-        const [{ id }] = await plain.fail(await running(queue), { retryable: false });
-        await calls.restart({ ids: [id], payload });
-      },
-    }),
-  )('rises with %s only if an older replica would change it', async (_name, store) => {
-    const callsWith = await startLow();
-    await store(callsWith('[19.9,7,"1.0"]'), await plain.makeQueue());
-    expect(await readFloor()).toBe(before);
-    await store(callsWith('19.90'), await plain.makeQueue());
-    expect(await readFloor()).toBe(raised);
-  });
-
-  it('stays if the number is not stored', async () => {
-    const calls = (await startLow())('19.90');
-    const queue = await plain.makeQueue();
-    const held = await running(queue, { payload: 19.9, dedupKey: 'k' });
-    await plain.release(held);
-    await calls.enqueueBatch(queue, [{ payload, dedupKey: 'k' }]);
-    await calls.keepalive(held, { progress: payload });
-    await calls.complete(held, { result: payload });
-    await calls.call('POST', '/v1/queues/unknown/tasks', { payload });
-    expect(await readFloor()).toBe(before);
-  });
-});
 
 describe('The header Spool-Numbers', () => {
   it.each([
