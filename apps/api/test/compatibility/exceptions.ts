@@ -22,6 +22,11 @@ const exceptions: readonly Exception[] = [
     matches: /Client\.enqueue_join\(wait_for_dead\): Parameter default was changed$/,
     changelog: 'A join waits for its dead tasks.',
   },
+  {
+    guard: 'python',
+    matches: /JsonCodec\.(__init__|expect_serialized): Public object was removed$/,
+    changelog: '`JsonCodec` has no `expect_serialized`.',
+  },
 ];
 
 /** Whether the changelog's first section, which the next release gets, has these words. */
