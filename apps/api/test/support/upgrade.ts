@@ -48,8 +48,8 @@ class Upgrade {
     await migrateUp(dataSource, { log: this.log }).finally(() => dataSource.destroy());
   }
 
-  migrate(url = this.url): Promise<void> {
-    return underMigrationLock({ url }, migrateUp, this.log);
+  migrate(url = this.url, direction = migrateUp): Promise<void> {
+    return underMigrationLock({ url }, direction, this.log);
   }
 
   untilSaid(text: string): Promise<true> {
