@@ -6,6 +6,8 @@ import { lineEnd } from './text.js';
 export interface CsvRow {
   readonly line: number;
   readonly cells: readonly string[];
+  /** Whether a cell has spaces outside its quotes. The parser then keeps the quotes as text, which nobody means. */
+  readonly hasPaddedQuotes?: boolean;
 }
 
 /** Why the rest of a file cannot be read, from the row that begins at `line`. */
@@ -48,29 +50,40 @@ export const completeRowsOf = (start: string, format: CsvFormat): CsvRow[] => {
   return parse(start.slice(0, end), optionsOf(format)).map((cells) => lines.rowOf(cells));
 };
 
+type Parsed = { readonly record: string[]; readonly raw: string } | CsvError;
+
+/** Tests the text of a row, because a parsed cell does not show whether its spaces stood inside its quotes. */
+const paddingTestOf = ({ delimiter, isSpaced }: CsvFormat): ((raw: string) => boolean) => {
+  const [start, end] = [`(?<=^|[${delimiter}])`, `(?=$|[${delimiter}\\r\\n])`];
+  const wellQuoted = new RegExp(`${start}${isSpaced ? ' *' : ''}(?:"[^"]*")+${end}`, 'g');
+  const padded = new RegExp(`${start}(?: +"|(?:"[^"]*")+ +${end})`);
+  return (raw) => padded.test(raw.replace(wellQuoted, ''));
+};
+
 /** Reads rows as their text arrives. `firstLine` must begin in the first text. Stop at the first issue. */
 export async function* readRows(
   texts: AsyncIterable<string>,
   format: CsvFormat,
   { firstLine, maxRowBytes }: { readonly firstLine: number; readonly maxRowBytes: number },
 ): AsyncGenerator<CsvRow | CsvIssue> {
-  const parser = new Parser({ ...optionsOf(format), max_record_size: maxRowBytes });
+  const parser = new Parser({ ...optionsOf(format), max_record_size: maxRowBytes, raw: true });
   // As an error of the stream, it would discard the rows before it.
   parser.on('skip', (error: CsvError) => parser.push(error));
   const lines = new Lines(firstLine);
-  const rowOf = (record: string[] | CsvError): CsvRow | CsvIssue =>
-    record instanceof CsvError
-      ? { line: lines.next, issue: record.code === 'CSV_MAX_RECORD_SIZE' ? 'too long' : 'open quote' }
-      : lines.rowOf(record);
+  const isPadded = paddingTestOf(format);
+  const rowOf = (parsed: Parsed): CsvRow | CsvIssue =>
+    parsed instanceof CsvError
+      ? { line: lines.next, issue: parsed.code === 'CSV_MAX_RECORD_SIZE' ? 'too long' : 'open quote' }
+      : { ...lines.rowOf(parsed.record), hasPaddedQuotes: isPadded(parsed.raw) };
   // The parser builds an error for each row that is not as wide as its first one, so a title would slow it tenfold.
   let title: RegExp | null = new RegExp(`^(?:[^\\r\\n]*(?:${lineEnd.source})){${firstLine - 1}}`);
   // A pipeline would read ahead, and a silent pipe would then delay the end of the command.
   for await (const text of texts) {
     parser.write(title === null ? text : text.replace(title, ''));
     title = null;
-    while (parser.readableLength > 0) yield rowOf(parser.read() as string[] | CsvError);
+    while (parser.readableLength > 0) yield rowOf(parser.read() as Parsed);
   }
-  for await (const record of parser.end() as AsyncIterable<string[] | CsvError>) yield rowOf(record);
+  for await (const parsed of parser.end() as AsyncIterable<Parsed>) yield rowOf(parsed);
 }
 
 /** The characters that may separate cells, the most usual first. */

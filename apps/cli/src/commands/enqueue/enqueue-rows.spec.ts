@@ -32,6 +32,10 @@ describe('The rows of CSV as payloads', () => {
     expect(await read('a,b\r x ,5" disk\n')).toEqual([{ payload: { a: ' x ', b: '5" disk' } }]);
   });
 
+  it.each(['"Hello" ', ' "Hello"', '"Hello"\n', 'a, "b" ,c'])('keep the quoted text %j', async (b) => {
+    expect(await read(`a,b\r\n1,"${b.replaceAll('"', '""')}"\r\n`)).toEqual([{ payload: { a: '1', b } }]);
+  });
+
   it('keep their line numbers below a title', async () => {
     expect(await read('"Orders\r\nof May"\r\n\r\na,b\r\n1\r\n', 'a')).toEqual([
       expect.stringContaining('5: The row has fewer cells'),
@@ -52,6 +56,8 @@ describe('The rows of CSV as payloads', () => {
   it.each([
     ['a,b\n1\n', '2: The row has fewer cells'],
     ['a,b\n1, "x"\n', '2: A cell has spaces outside'],
+    ['a,b\r\n"x" ,1\r\n', '2: A cell has spaces outside'],
+    ['a,b,c\n1, "Smith, J"\n', '2: A cell has spaces outside'],
     ['Orders\na;b\n', '2: The row has more cells'],
     ['Orders,\na,b\n', '2: Column 2 has no name'],
   ])('are not misread from %j', async (text, issue) => {

@@ -73,13 +73,8 @@ const findWideRow = (row: CsvRow, { line, cells: { length: width } }: CsvRow): I
       )
     : null;
 
-/** The parser keeps quotes as text if they have spaces around them, which the writer hardly meant. */
-const paddedQuotes = /^\s+".*"\s*$|^".*"\s+$/s;
-
 const findPaddedQuotes = (row: CsvRow): InputItem | null =>
-  row.cells.some((cell) => paddedQuotes.test(cell))
-    ? invalidRow(row, 'A cell has spaces outside its quotes: remove them.')
-    : null;
+  row.hasPaddedQuotes === true ? invalidRow(row, 'A cell has spaces outside its quotes: remove them.') : null;
 
 /** Reads the rows below the header. Files that were joined have a header each. */
 export async function* readTable(
