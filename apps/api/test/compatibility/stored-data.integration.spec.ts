@@ -134,8 +134,14 @@ describe.each(readReleases())('the data of the release $name', ({ name, dump, st
     await startAt(stored.nowMs);
     const tables = await database.readTables();
     expect(tables['migrations']).toHaveLength(migrations.length);
-    const kept = new Set(linesOf(tables, recorded));
-    expect(linesOf(recorded, recorded).filter((line) => !kept.has(line))).toEqual([]);
+    // RaiseFloor sets the floor, and drops a column that held no data of users.
+    const expected = {
+      ...recorded,
+      schema_floor: [{ id: 1, floor: '1764801000000' }],
+      rate_buckets: rowsOf('rate_buckets').map(({ yields: _yields, ...row }) => row),
+    };
+    const kept = new Set(linesOf(tables, expected));
+    expect(linesOf(expected, expected).filter((line) => !kept.has(line))).toEqual([]);
   });
 
   it('reads as the release read it', async () => {
