@@ -1,8 +1,8 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-const flags = [
-  ['queues', 'keeps_dead'],
-  ['schedules', 'catches_up_beyond_window'],
+const columns = [
+  ['queues', 'keeps_dead_beyond_ms'],
+  ['schedules', 'catches_up_beyond_ms'],
 ] as const;
 
 /**
@@ -13,13 +13,13 @@ export class KeepMissedWork1764802000000 implements MigrationInterface {
   readonly name = 'KeepMissedWork1764802000000';
 
   async up(runner: QueryRunner): Promise<void> {
-    for (const [table, column] of flags)
+    for (const [table, column] of columns)
       if (!(await runner.hasColumn(table, column)))
-        await runner.query(`ALTER TABLE ${table} ADD COLUMN ${column} TINYINT NOT NULL DEFAULT 0`);
+        await runner.query(`ALTER TABLE ${table} ADD COLUMN ${column} BIGINT NULL`);
   }
 
   async down(runner: QueryRunner): Promise<void> {
-    for (const [table, column] of flags)
+    for (const [table, column] of columns)
       if (await runner.hasColumn(table, column))
         await runner.query(`ALTER TABLE ${table} DROP COLUMN ${column}`);
   }

@@ -10,6 +10,7 @@ import {
   FlagColumn,
   JsonColumn,
   NumberedColumn,
+  SafeBigintColumn,
   TimeColumn,
 } from '../tasks/columns.js';
 import { readClock } from '../sql/clock.js';
@@ -51,7 +52,8 @@ export class QueueRecord {
   /** The queue's settings. They were validated before they were stored, so reads do not check them again. */
   @JsonColumn('configuration', withDefaults, toStored)
   declare readonly configuration: QueueConfiguration;
-  @FlagColumn('keeps_dead') declare readonly keepsDead: boolean;
+  /** The `deadMs` beyond which `keepDead` keeps dead tasks. Null without `keepDead`. */
+  @SafeBigintColumn('keeps_dead_beyond_ms') declare readonly keepsDeadBeyondMs: number | null;
   /**
    * Whether the queue has ever had limits or overrides. If so, it may have parked tasks, even after the limits have
    * been removed.
@@ -67,10 +69,14 @@ export class QueueRecord {
   @TimeColumn('created_at') declare readonly createdAtMs: number;
   @TimeColumn('updated_at') declare readonly updatedAtMs: number;
 
-  /** Adds the setting that has a column of its own, so that `configuration` is whole. */
+  /**
+   * Adds the setting that has a column of its own, so that `configuration` is whole. The last release changes `deadMs`
+   * without that column, and the new limit must then apply.
+   */
   @AfterLoad()
   completeConfiguration(): void {
-    if (this.keepsDead) this.configuration.retention.keepDead = true;
+    const { retention } = this.configuration;
+    if (this.keepsDeadBeyondMs === retention.deadMs) retention.keepDead = true;
   }
 }
 
@@ -165,6 +171,9 @@ export const listQueues = ({ manager }: Sql): Promise<QueueRecord[]> =>
 export const listQueuesAfter = ({ manager }: Sql, id: number, limit: number): Promise<QueueRecord[]> =>
   manager.find(QueueRecord, { where: { id: MoreThan(id) }, order: { id: 'ASC' }, take: limit });
 
+const keptBeyondMsOf = ({ retention }: QueueConfiguration): number | null =>
+  retention.keepDead === true ? retention.deadMs : null;
+
 /** Creates a queue; a name that is taken raises the database's duplicate-key error. */
 export const createQueue = async (
   { manager }: Sql,
@@ -175,7 +184,7 @@ export const createQueue = async (
   await manager.insert(QueueRecord, {
     name,
     configuration,
-    keepsDead: configuration.retention.keepDead === true,
+    keepsDeadBeyondMs: keptBeyondMsOf(configuration),
     hasHadLimits: hasLimits(configuration),
     ...times,
   });
@@ -194,7 +203,7 @@ export const storeConfiguration = async (
     { id: queue.id },
     {
       configuration,
-      keepsDead: configuration.retention.keepDead === true,
+      keepsDeadBeyondMs: keptBeyondMsOf(configuration),
       hasHadLimits,
       version,
       updatedAtMs: databaseTime,

@@ -29,7 +29,8 @@ export class ScheduleRecord {
   @Column('int', { name: 'queue_id' }) declare readonly queueId: number;
   /** The schedule's settings. They were validated before they were stored, so reads do not check them again. */
   @JsonColumn('configuration') declare readonly configuration: StoredScheduleConfiguration;
-  @FlagColumn('catches_up_beyond_window') declare readonly catchesUpBeyondWindow: boolean;
+  /** The window beyond which `catchUpBeyondWindow` catches up. Null without that setting. */
+  @SafeBigintColumn('catches_up_beyond_ms') declare readonly catchesUpBeyondMs: number | null;
   @Column('int', { name: 'payload_bytes' }) declare readonly payloadBytes: number;
   @FlagColumn('paused') declare readonly isPaused: boolean;
   @Column('varchar') declare readonly note: string | null;
@@ -44,10 +45,14 @@ export class ScheduleRecord {
   @TimeColumn('created_at') declare readonly createdAtMs: number;
   @TimeColumn('updated_at') declare readonly updatedAtMs: number;
 
-  /** Adds the setting that has a column of its own, so that `configuration` is whole. */
+  /**
+   * Adds the setting that has a column of its own, so that `configuration` is whole. The last release changes the window
+   * without that column, and the new window must then apply.
+   */
   @AfterLoad()
   completeConfiguration(): void {
-    if (this.catchesUpBeyondWindow) this.configuration.catchUpBeyondWindow = true;
+    if (this.catchesUpBeyondMs === this.configuration.catchUpWindowMs)
+      this.configuration.catchUpBeyondWindow = true;
   }
 }
 
@@ -142,11 +147,11 @@ const selectLate = `
   SELECT name, queue_id, run_at FROM schedules FORCE INDEX (schedules_by_run)
   WHERE run_at <= NOW(3) - INTERVAL ? SECOND ORDER BY run_at, id LIMIT ?`;
 const insertOne = `
-  INSERT INTO schedules (name, queue_id, configuration, catches_up_beyond_window, payload, payload_bytes, paused, note,
+  INSERT INTO schedules (name, queue_id, configuration, catches_up_beyond_ms, payload, payload_bytes, paused, note,
     tick_at, run_at, created_at, updated_at)
   VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, NOW(3), NOW(3))`;
 const updateSettings = `
-  UPDATE schedules SET queue_id = ?, configuration = ?, catches_up_beyond_window = ?, payload = ?, payload_bytes = ?,
+  UPDATE schedules SET queue_id = ?, configuration = ?, catches_up_beyond_ms = ?, payload = ?, payload_bytes = ?,
     paused = ?, note = ?, tick_at = ?, run_at = ?, version = version + 1, updated_at = NOW(3) WHERE id = ?`;
 const updatePaused =
   'UPDATE schedules SET paused = ?, note = ?, tick_at = ?, run_at = ?, updated_at = NOW(3) WHERE id = ?';
@@ -289,7 +294,7 @@ export const storeSettings = async (sql: Sql, id: number, settings: ScheduleSett
 const settingValues = (settings: ScheduleSettings): unknown[] => [
   settings.queueId,
   JSON.stringify({ ...settings.configuration, catchUpBeyondWindow: undefined }),
-  settings.configuration.catchUpBeyondWindow === true ? 1 : 0,
+  settings.configuration.catchUpBeyondWindow === true ? settings.configuration.catchUpWindowMs : null,
   settings.payload,
   Buffer.byteLength(settings.payload),
   ...pauseValues(settings),

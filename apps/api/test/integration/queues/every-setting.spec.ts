@@ -8,6 +8,7 @@ import {
   scheduleConfiguration,
   scheduleSettings,
 } from '@spool/contracts';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
 import {
   everyQueueSetting,
   everyScheduleSetting,
@@ -158,4 +159,33 @@ describe('Every setting of a schedule', () => {
       catchUpWindowMs: 3_600_000,
     });
   });
+});
+
+it('A limit that the last release stores turns off the setting that goes beyond it', async () => {
+  await spool.call('PUT', '/v1/queues/limited', {});
+  await spool.call('PUT', '/v1/schedules/limited', {
+    queue: 'limited',
+    task: { payload: 1 },
+    specs: [{ everyMs: 1e10 }],
+  });
+  const settingsAfter = async (ofQueue, ofSchedule) => {
+    for (const [table, [path, value]] of [
+      ['queues', ofQueue],
+      ['schedules', ofSchedule],
+    ])
+      await byHand(
+        spool,
+        `UPDATE ${table} SET configuration = JSON_SET(configuration, ?, ?) WHERE name = 'limited'`,
+        [path, value],
+      );
+    return [
+      (await spool.call('GET', '/v1/queues/limited')).body.retention.keepDead,
+      (await spool.call('GET', '/v1/schedules/limited')).body.catchUpBeyondWindow,
+    ];
+  };
+  expect(await settingsAfter(['$.maxAttempts', 9], ['$.jitterMs', 9])).toEqual([true, true]);
+  expect(await settingsAfter(['$.retention.deadMs', 2_000], ['$.catchUpWindowMs', 60_000])).toEqual([
+    undefined,
+    undefined,
+  ]);
 });
