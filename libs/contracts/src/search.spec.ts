@@ -88,7 +88,7 @@ describe('a filter of tasks', () => {
     ['age:2h', 'Write an age such as >2h'],
     ['queue:"a b"', 'A queue name has'],
     ['type: mail', 'The value is missing.'],
-    ['state:dead state:done', 'state:done is not valid. The filter already has "state"'],
+    ['state:dead state:completed', 'state:completed is not valid. The filter already has "state"'],
     ['1 2 3 4 5 6 7 8 9 10 11', '11 is not valid. A filter has at most 10 parts.'],
   ])('refuses %s', (text, message) => {
     expect(filterText.safeParse(text).error?.issues).toMatchObject([

@@ -106,7 +106,7 @@ const filters = [
   ),
   ...['deep', queue, 'quiet'].map((name) => `queue:${name}`),
   'queue:deep state:scheduled',
-  `queue:${queue} state:done`,
+  `queue:${queue} state:completed`,
   'state:running worker:worker-0',
   'type:rare',
   'type:nothing',

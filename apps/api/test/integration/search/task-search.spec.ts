@@ -420,7 +420,7 @@ describe('A tag', () => {
 
     const all = [restarted.id, later, dead];
     for (const one of tags) expect(await allIds(`tag=${encodeURIComponent(one)}`, 1)).toEqual(all);
-    expect(await allIds(`q=tag:${tag}+state:done`, 2, '/v1/search')).toEqual([restarted.id]);
+    expect(await allIds(`q=tag:${tag}+state:completed`, 2, '/v1/search')).toEqual([restarted.id]);
     expect(await allIds('q=47110', 2, '/v1/search')).toEqual([similar]);
     const suggest = async (call: Call, text = tag) =>
       idsOf(suggestions.parse((await call('GET', `/v1/search/suggestions?text=${text}`)).body).tagged);
