@@ -4,7 +4,7 @@ import { SpoolTimeoutError } from './errors.js';
 
 /** Aborts a call when its timeout passes or the caller's signal fires. */
 export class Deadline {
-  /** Called at the abort. Using it instead of `signal` avoids creating an AbortSignal. */
+  /** A callback that aborts the request in flight. Using it instead of `signal` avoids creating an AbortSignal. */
   onAbort: ((reason: unknown) => void) | undefined;
   #controller: AbortController | undefined;
   readonly #endsAtMs: number;

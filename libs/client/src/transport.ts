@@ -14,7 +14,9 @@ import { Deadline } from './deadline.js';
 import { fromDigits, positiveDuration } from './durations.js';
 import { endsPrerendering, uncachedFetch } from './http/caching.js';
 import { Connections } from './http/connections.js';
-import { areRequestsWatched, isNodeFetch } from './http/node-fetch.js';
+import { areRequestsWatched, isNodeFetch } from './http/dispatcher.js';
+import { sendOnNode } from './http/node.js';
+import { sendWithFetch, type HttpRequest, type Send } from './http/send.js';
 import { sendableBody, type Input } from './json.js';
 import { parseKeepingPayloads, parseWithoutRounding, serialize } from './json-text.js';
 import { guardedLogger } from './logged-errors.js';
@@ -96,8 +98,8 @@ export interface SpoolClientOptions {
    */
   readonly apiKey?: string | undefined;
   /**
-   * Your own `fetch` for all requests. By default, the client uses the global `fetch`. The client passes
-   * `cache: 'no-store'`, so that no framework caches a response.
+   * Your own `fetch` for all requests. By default, the client uses the global `fetch`, or on Node the connections that
+   * underlie it. The client passes `cache: 'no-store'`, so that no framework caches a response.
    */
   readonly fetch?: typeof fetch;
   /**
@@ -178,13 +180,6 @@ interface SentBody extends Pick<SentCall, 'hasDedupKeys'> {
   readonly asked: Asked;
 }
 
-interface HttpRequest {
-  readonly method: string;
-  readonly url: string;
-  readonly headers: Readonly<Record<string, string>>;
-  readonly body: string | null;
-}
-
 type PathParameters = Readonly<Record<string, string>>;
 type QueryParameters = Readonly<Record<string, string | readonly string[] | number | Date | undefined>>;
 
@@ -254,7 +249,7 @@ const asksForExactNumbers = (headers: Call['headers']): boolean =>
   Object.keys(headers).some((name) => name.toLowerCase() === numbersHeader);
 
 const ignoredExactNumbers =
-  'Spool has not confirmed "Spool-Numbers: exact", so it may have stored 19.90 as 19.9. Let gateways pass the header both ways.';
+  'Spool has not confirmed "Spool-Numbers: exact", so it may have stored 19.90 as 19.9. Upgrade every replica, and let gateways pass the header both ways.';
 
 const parserOf = (json: SpoolClientOptions['json'] = 'values'): ((text: string) => unknown) => {
   if (json === 'values') return parseWithoutRounding;
@@ -273,6 +268,7 @@ export class Transport {
   readonly #url: string;
   readonly #apiKey: string | undefined;
   readonly #fetch: typeof fetch;
+  readonly #sendRequest: Send;
   readonly #timeoutMs: number;
   readonly #retry: RetryPolicy;
   readonly #generatesKeys: boolean;
@@ -287,10 +283,12 @@ export class Transport {
   constructor(options: SpoolClientOptions) {
     this.#url = options.url.replace(/\/+$/, '');
     this.#apiKey = options.apiKey;
-    const connections = Connections.to(this.#url);
-    this.#fetch = uncachedFetch(options.fetch, connections);
-    this.#connections = options.fetch === undefined || isNodeFetch(options.fetch) ? connections : null;
+    this.#fetch = uncachedFetch(options.fetch);
+    const viaFetch = sendWithFetch(this.#fetch);
     const usesNodeFetch = options.fetch === undefined && isNodeFetch(globalThis.fetch);
+    this.#connections =
+      options.fetch === undefined || isNodeFetch(options.fetch) ? Connections.to(this.#url) : null;
+    this.#sendRequest = usesNodeFetch ? sendOnNode(viaFetch, Connections.to(this.#url)) : viaFetch;
     this.#timeoutMs = positiveDuration('timeoutMs', options.timeoutMs ?? defaultTimeoutMs);
     this.#retry = retryPolicyOf(options.retry);
     this.#generatesKeys = options.retry !== false && options.retry?.idempotencyKeys === true;
@@ -488,12 +486,7 @@ export class Transport {
   }
 
   async #send(asked: Asked, request: HttpRequest, deadline: Deadline): Promise<unknown> {
-    const { url, ...init } = request;
-    const { signal } = deadline;
-    const { head, text } = await this.#connected(signal, async () => {
-      const response = await this.#fetch(url, { credentials: 'same-origin', signal, ...init });
-      return { head: response, text: await response.text() };
-    });
+    const { head, text } = await this.#connected(deadline, () => this.#sendRequest(request, deadline));
     const result = resultOf(asked, head, text, this.#parse);
     if (
       request.body !== null &&
@@ -509,7 +502,7 @@ export class Transport {
    * Runs `send`. If that fails, rejects with the signal's reason after an abort, and otherwise with a
    * SpoolConnectionError.
    */
-  async #connected<Value>(signal: AbortSignal | undefined, send: () => Promise<Value>) {
+  async #connected<Value>(signal: AbortSignal | Deadline | undefined, send: () => Promise<Value>) {
     try {
       return await (this.#connections?.use(send) ?? send());
     } catch (cause) {

@@ -55,7 +55,7 @@ describe("A framework's fetch", () => {
     expect(send).toHaveBeenCalledTimes(4);
   });
 
-  it('is used by an existing client only if it is that of Next.js', async () => {
+  it('is used by an older client only if it is that of Next.js', async () => {
     const server = createServer((_request, response) => response.end('{"status":"ok"}'));
     await once(server.listen(0, '127.0.0.1'), 'listening');
     const { health } = new SpoolClient({ url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` });

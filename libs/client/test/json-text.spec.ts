@@ -61,7 +61,7 @@ describe('A JsonText', () => {
   });
 });
 
-const watchedClient = ({ dropsHeader = false, mergeEnqueues = false } = {}) => {
+const watchedClient = ({ isOlder = false, mergeEnqueues = false } = {}) => {
   const memory = new MemorySpool({ queues: { q: {} } });
   const sent: (string | null)[] = [];
   const warn = jest.fn<Logger['warn']>();
@@ -72,7 +72,7 @@ const watchedClient = ({ dropsHeader = false, mergeEnqueues = false } = {}) => {
     fetch: (url, init) => {
       const headers = new Headers(init?.headers);
       sent.push(headers.get('spool-numbers'));
-      if (dropsHeader) headers.delete('spool-numbers');
+      if (isOlder) headers.delete('spool-numbers');
       return memory.fetch(url, { ...init, headers });
     },
   });
@@ -88,12 +88,12 @@ describe('The client', () => {
     expect([sent, warnings()]).toEqual([[null, null, 'exact', 'exact'], []]);
   });
 
-  it('warns once when a gateway drops the header', async () => {
-    const { client, warnings } = watchedClient({ dropsHeader: true });
+  it('warns once when a replica ignores the header', async () => {
+    const { client, warnings } = watchedClient({ isOlder: true });
     await client.tasks.enqueue('q', { payload: 1 });
     expect(warnings()).toEqual([]);
     for (const text of ['19.90', '1.0']) await client.tasks.enqueue('q', { payload: new JsonText(text) });
-    expect(warnings()).toEqual([expect.stringContaining('Let gateways pass the header')]);
+    expect(warnings()).toEqual([expect.stringContaining('Upgrade every replica')]);
   });
 
   it.each([false, true])(

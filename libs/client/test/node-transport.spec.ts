@@ -8,13 +8,9 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
+import { brotliCompressSync, deflateRawSync, deflateSync, gzipSync } from 'node:zlib';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
-import {
-  SpoolClient,
-  SpoolConnectionError,
-  SpoolTimeoutError,
-  type SpoolClientOptions,
-} from '../src/index.js';
+import { SpoolClient, SpoolTimeoutError, type SpoolClientOptions } from '../src/index.js';
 import { hadNoEffect } from '../src/retry.js';
 
 type Respond = (response: ServerResponse, request: IncomingMessage) => unknown;
@@ -62,34 +58,132 @@ const enqueue = (options: SpoolClientOptions, signal?: AbortSignal) =>
     signal && { signal },
   );
 
-describe('a call on Node', () => {
-  it('keeps the key from another origin after a redirect', async () => {
-    const other = await serve((response, { headers }) => response.end(headers.authorization ?? json));
-    const { url } = await serve((response) => response.writeHead(307, { location: other.url }).end());
-    expect(await enqueue({ url })).toEqual(result);
-  });
+const chainOf = (error: unknown): unknown[] => {
+  if (typeof error !== 'object' || error === null) return [];
+  const { name, message, code, status, title, requestId, retryAfterMs, cause } = error as Record<
+    string,
+    unknown
+  >;
+  return [{ name, message, code, status, title, requestId, retryAfterMs }, ...chainOf(cause)];
+};
 
-  it('says that a page came after a redirect', async () => {
-    const other = await serve((response) => response.end('hi'));
-    const { url } = await serve((response) => response.writeHead(302, { location: other.url }).end());
-    await expect(enqueue({ url })).rejects.toThrow('after a redirect');
+/** Makes a call with and without `fetch`, and expects the same outcome and the same requests. */
+const compared = async (options: SpoolClientOptions, requests: unknown[] = []): Promise<unknown> => {
+  const run = async (used: SpoolClientOptions) => ({
+    outcome: await enqueue(used).catch(chainOf),
+    requests: requests.splice(0),
   });
+  const direct = await run(options);
+  expect(direct).toEqual(await run({ ...options, fetch }));
+  return direct.outcome;
+};
 
+const encoded =
+  (coding: string, body: Uint8Array | string): Respond =>
+  (response) =>
+    response.writeHead(200, { 'Content-Encoding': coding }).end(body);
+
+const redirect =
+  (status: number, location: string, then = succeed): Respond =>
+  (response, request) =>
+    request.url?.startsWith('/v1') === true
+      ? response.writeHead(status, { location }).end()
+      : then(response, request);
+
+describe('a call on Node, compared with fetch', () => {
   it.each<[string, Respond]>([
-    ['a closed connection', (response) => response.destroy()],
+    ['a plain response', succeed],
+    ['a byte order mark', (response) => response.end(`\uFEFF${json}`)],
+    [
+      'early hints',
+      (response) => response.writeEarlyHints({ link: '</a>; rel=preload' }, () => response.end(json)),
+    ],
+    [
+      'characters split between chunks',
+      (response) => {
+        for (const byte of Buffer.from(json)) response.write(Buffer.of(byte));
+        response.end();
+      },
+    ],
+    ['gzip', encoded('gzip', gzipSync(json))],
+    ['gzip without its trailer', encoded('gzip', gzipSync(json).subarray(0, -8))],
+    ['deflate', encoded('deflate', deflateSync(json))],
+    ['raw deflate', encoded('deflate', deflateRawSync(json))],
+    ['two codings', encoded('GZIP, br', brotliCompressSync(gzipSync(json)))],
+    ['an unknown coding', encoded('identity', json)],
+    ...[301, 302, 303, 307, 308].map((status): [string, Respond] => [
+      `${status}`,
+      redirect(status, '/moved?a=1'),
+    ]),
+  ])('reads %s', async (_, respond) => {
+    const { url, requests } = await serve(respond);
+    expect(await compared({ url }, requests)).toEqual(result);
+  });
+
+  it.each<[string, Respond, string]>([
+    ['a closed connection', (response) => response.destroy(), 'UND_ERR_SOCKET'],
+    ['a reset', (response) => response.socket?.resetAndDestroy(), 'ECONNRESET'],
     [
       'a truncated body',
       (response) => response.writeHead(200, { 'content-length': 99 }).write('{', () => response.destroy()),
+      'terminated',
     ],
-  ])('may have had an effect after %s', async (_, respond) => {
-    const error = await enqueue({ url: (await serve(respond)).url }).catch((thrown: unknown) => thrown);
-    expect([error instanceof SpoolConnectionError, hadNoEffect(error)]).toEqual([true, false]);
+    ['broken gzip', encoded('gzip', json), 'Z_DATA_ERROR'],
+    ['an empty gzip body', encoded('gzip', ''), 'unexpected_answer'],
+    [
+      "a gateway's page",
+      (response) => response.writeHead(503, { 'Retry-After': 2, 'X-Request-Id': ['a', 'b'] }).end('down'),
+      '"requestId":"a, b","retryAfterMs":2000',
+    ],
+    [
+      'a redirect to a page',
+      redirect(302, '/in?secret', (response) => response.end('hi')),
+      'after a redirect',
+    ],
+    ['a redirect without a target', (response) => response.writeHead(302).end(), 'responded with 302'],
+    ['a redirect to another scheme', redirect(307, `data:,{}`), 'scheme'],
+    ['a misdirected request', (response) => response.writeHead(421).end(), 'responded with 421'],
+  ])('fails on %s', async (_, respond, expected) => {
+    const { url, requests } = await serve(respond);
+    expect(JSON.stringify(await compared({ url }, requests))).toContain(expected);
+  });
+
+  it('keeps the key from another origin', async () => {
+    const other = await serve((response, { headers }) => response.end(headers.authorization ?? json));
+    const { url } = await serve(redirect(307, other.url));
+    expect(await compared({ url }, other.requests)).toEqual(result);
+  });
+
+  it.each<Record<string, string>>([
+    { 'User-Agent': 'mine', 'accept-encoding': 'identity' },
+    { Authorization: 'Bearer other' },
+    { 'x-a': ' padded\n', 'x-b': '' },
+    { 'x-a': 'é' },
+    { 'x-a': 'ž😀' },
+    { 'x-a': 'a\r\nx-b: b' },
+    { 'x a': 'a' },
+    { 'if-match': '"1"' },
+  ])('treats the headers %j alike', async (headers) => {
+    const { url, requests } = await serve(succeed);
+    expect(await compared({ url, headers }, requests)).toBeDefined();
+  });
+
+  it('refuses an address that is none, or has a password', async () => {
+    const { port } = await serve(succeed);
+    for (const url of ['', `http://a:b@127.0.0.1:${port}`])
+      expect(JSON.stringify(await compared({ url }))).toContain('SpoolConnectionError');
   });
 
   it('knows that a refused connection had no effect', async () => {
     const { server, url } = await serve(succeed);
     await once(server.close(), 'close');
+    expect(JSON.stringify(await compared({ url }))).toContain('ECONNREFUSED');
     expect(await enqueue({ url }).catch(hadNoEffect)).toBe(true);
+  });
+
+  it('reaches localhost', async () => {
+    const { port } = await serve(succeed);
+    expect(await compared({ url: `http://localhost:${port}` })).toEqual(result);
   });
 });
 
@@ -152,30 +246,26 @@ describe('a process that was frozen', () => {
     },
   );
 
-  it.each([{}, { fetch }])(
-    'uses no connection that has been idle for a minute, although it looks open (%#)',
-    async (options) => {
-      const sockets = new Set();
-      const { url } = await serve((response, { socket }) => sockets.add(socket) && response.end(json));
-      for (const count of [3, 6, 9]) {
-        await burst({ url, ...options });
-        expect(sockets.size).toBe(count);
-        await freeze(60_000);
-      }
-    },
-  );
+  it('uses no connection that has been idle for a minute, although it looks open', async () => {
+    const sockets = new Set();
+    const { url } = await serve((response, { socket }) => sockets.add(socket) && response.end(json));
+    for (const count of [3, 6, 9]) {
+      await burst({ url });
+      expect(sockets.size).toBe(count);
+      await freeze(60_000);
+    }
+  });
 });
 
-/** Globals and the environment belong to a process. The program prints whose connections its call took, and must end by itself. */
+/** Globals and the environment belong to a process. The program prints how its call went, and must end by itself. */
 const wayOfCall = async (url: string, { before = '', after = '', env = {} } = {}): Promise<string> => {
   const program = `
-    let way = 'own';
     ${before}
     const { SpoolClient } = await import('@spool/client');
     ${after}
-    new Headers();
-    const shared = globalThis[Symbol.for('undici.globalDispatcher.2')] ?? globalThis[Symbol.for('undici.globalDispatcher.1')];
-    shared.on('connect', () => (way = 'shared'));
+    let way = 'direct';
+    const read = Response.prototype.text;
+    Response.prototype.text = function () { way = 'fetch'; return read.call(this); };
     const call = new SpoolClient({ url: '${url}', retry: false }).tasks.enqueue('q', { payload: 1 });
     console.log(await call.then(() => way, (error) => error.cause.cause.code));`;
   const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '-e', program], {
@@ -193,15 +283,11 @@ describe('a program on Node @nightly', () => {
     for (const key of keys) globalThis[key] = new ${made};`;
 
   it.each([
-    ['nothing replaced', {}, 'own'],
-    ['fetch wrapped before the import', { before: wrap }, 'shared'],
-    ['fetch proxied after the import', { after: 'globalThis.fetch = new Proxy(fetch, {});' }, 'shared'],
-    ['a configured dispatcher', { before: dispatcher('Agent({ connections: 1 })') }, 'shared'],
-    [
-      'an interceptor',
-      { after: dispatcher('Agent().compose((next) => (a, b) => (way = `shared`) && next(a, b))') },
-      'shared',
-    ],
+    ['nothing replaced', {}, 'direct'],
+    ['fetch wrapped before the import', { before: wrap }, 'fetch'],
+    ['fetch proxied after the import', { after: 'globalThis.fetch = new Proxy(fetch, {});' }, 'fetch'],
+    ['a configured dispatcher', { before: dispatcher('Agent({ connections: 1 })') }, 'fetch'],
+    ['an interceptor', { after: dispatcher('Agent().compose((next) => (a, b) => next(a, b))') }, 'fetch'],
   ])(
     'calls with %s, and ends beside its idle connection',
     async (_, setUp, way) => {
@@ -221,7 +307,7 @@ describe('a program on Node @nightly', () => {
       const pair = { key: readFileSync(key), cert: readFileSync(cert) };
       const url = `https://localhost:${await listen(createSecureServer(pair, (_, response) => response.end(json)))}`;
       expect(await wayOfCall(url)).toBe('DEPTH_ZERO_SELF_SIGNED_CERT');
-      expect(await wayOfCall(url, { env: { NODE_EXTRA_CA_CERTS: cert } })).toBe('own');
+      expect(await wayOfCall(url, { env: { NODE_EXTRA_CA_CERTS: cert } })).toBe('direct');
     } finally {
       rmSync(folder, { recursive: true });
     }

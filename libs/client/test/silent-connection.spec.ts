@@ -69,6 +69,7 @@ describe('a silent connection to a gateway with HTTP/2', () => {
   it.each<[string, (url: string) => (signal: AbortSignal) => Promise<unknown>]>([
     ['a plain call', (url) => enqueue({ url })],
     ['a call with middleware', (url) => enqueue({ url, middleware: [(_, next) => next()] })],
+    ['a call with an unusual header', (url) => enqueue({ url, headers: { 'x-a': 'é' } })],
     ['a redirected call', (url) => enqueue({ url: `${url}/old` })],
     ["a call with Node's own fetch", (url) => enqueue({ url, fetch })],
     [

@@ -1,7 +1,6 @@
 /** Some frameworks, such as Next.js 14, cache the responses of `fetch` unless a call forbids it. */
-import { isObject } from '@spool/contracts';
-import type { Connections } from './connections.js';
-import { isNodeFetch } from './node-fetch.js';
+import { isRecord } from '../json.js';
+import { isNodeFetch, overHttp1 } from './dispatcher.js';
 
 const noStore = { cache: 'no-store' } as const;
 
@@ -19,21 +18,21 @@ const isNoStoreSupported = (): boolean => {
 };
 
 /** Whether Next.js has replaced the global `fetch`. It does so only after it has loaded the modules of a page. */
-const hasNextFetch = (): boolean =>
+export const hasNextFetch = (): boolean =>
   typeof globalThis.fetch === 'function' && Reflect.get(globalThis.fetch, '__nextPatched') === true;
 
 const uncached = (fetcher: typeof fetch): typeof fetch =>
   isNoStoreSupported() ? (url, init) => fetcher(url, { ...init, ...noStore }) : fetcher;
 
 /**
- * Returns the given or the global `fetch`, with caching turned off. Node's own `fetch` has no cache, and gets the
- * `connections`. If none is given and Next.js later replaces the global `fetch`, the returned function uses the
+ * Returns the given or the global `fetch`, with caching turned off. Node's own `fetch` has no cache, and is only asked
+ * for HTTP/1.1. If none is given and Next.js later replaces the global `fetch`, the returned function uses the
  * replacement. Next.js has to see the uncached requests, or it would render the page statically.
  */
-export const uncachedFetch = (given: typeof fetch | undefined, connections: Connections): typeof fetch => {
-  if (given !== undefined) return isNodeFetch(given) ? connections.attachTo(given) : uncached(given);
+export const uncachedFetch = (given: typeof fetch | undefined): typeof fetch => {
+  if (given !== undefined) return isNodeFetch(given) ? overHttp1(given) : uncached(given);
   const found = globalThis.fetch.bind(globalThis);
-  const first = isNodeFetch(globalThis.fetch) ? connections.attachTo(found) : uncached(found);
+  const first = isNodeFetch(globalThis.fetch) ? overHttp1(found) : uncached(found);
   return (url, init) => (hasNextFetch() ? uncached(globalThis.fetch.bind(globalThis)) : first)(url, init);
 };
 
@@ -42,7 +41,7 @@ export const uncachedFetch = (given: typeof fetch | undefined, connections: Conn
  * Next.js renders the page on demand.
  */
 export const endsPrerendering = (error: unknown): boolean =>
-  isObject(error) &&
+  isRecord(error) &&
   (typeof error['digest'] === 'string' ||
     error['code'] === 'NEXT_STATIC_GEN_BAILOUT' ||
     error['$$typeof'] === Symbol.for('react.postpone'));

@@ -1,15 +1,12 @@
 import { afterThisTurn } from '../turns.js';
-import { defaultDispatcher, http1DispatcherLike, type Dispatcher } from './node-fetch.js';
+import { agentLike, defaultDispatcher, type Dispatcher } from './dispatcher.js';
 
 /**
  * After this much idle time, the client lets the event loop notice closed sockets before it sends. After a shorter
  * pause, connections are assumed to be open, because servers and gateways have longer idle timeouts.
  */
 const pauseMs = 1_000;
-/**
- * Connections that were idle this long are replaced, because a suspended machine may never learn that they were closed.
- * Spool closes them after 72 s, and many gateways after 60 s.
- */
+/** Connections that were idle this long are replaced. Spool closes them after 72 s, and many gateways after 60 s. */
 const maxIdleMs = 55_000;
 
 /**
@@ -24,7 +21,7 @@ export class Connections {
   #usedAtWallMs = Number.POSITIVE_INFINITY;
   #usedAtMs = Number.POSITIVE_INFINITY;
   #catchingUp: Promise<void> | null = null;
-  #dispatcher: Dispatcher | undefined;
+  #own: { readonly agent: Dispatcher; readonly inPlaceOf: Dispatcher } | null = null;
 
   /** Returns the shared record for an address. All clients of a process use the same connections. */
   static to(url: string): Connections {
@@ -33,14 +30,10 @@ export class Connections {
     return connections;
   }
 
-  /** Makes Node's own `fetch` use these connections, unless the program has customised its dispatcher. */
-  attachTo(nodeFetch: typeof fetch): typeof fetch {
-    return (url, init) => {
-      const shared = defaultDispatcher();
-      if (shared === undefined) return nodeFetch(url, init);
-      this.#dispatcher ??= http1DispatcherLike(shared);
-      return nodeFetch(url, Object.assign({ dispatcher: this.#dispatcher }, init));
-    };
+  /** The undici connection pool to send with. Undefined if the program has customised the one that `fetch` uses. */
+  get dispatcher(): Dispatcher | undefined {
+    const shared = defaultDispatcher();
+    return this.#own !== null && this.#own.inPlaceOf === shared ? this.#own.agent : shared;
   }
 
   /** Sends a request. After an idle period, it first lets the event loop run its timers and notice closed sockets. */
@@ -50,7 +43,7 @@ export class Connections {
     const idleMs = Math.max(wallMs - this.#usedAtWallMs, nowMs - this.#usedAtMs);
     this.#usedAtWallMs = wallMs;
     this.#usedAtMs = nowMs;
-    if (idleMs >= maxIdleMs) this.#dispatcher = undefined;
+    if (idleMs >= maxIdleMs) this.#replace();
     if (idleMs >= pauseMs) this.#catchingUp ??= this.#catchUp();
     return this.#catchingUp === null ? send() : this.#catchingUp.then(send);
   }
@@ -58,5 +51,14 @@ export class Connections {
   async #catchUp(): Promise<void> {
     await new Promise<void>((resolve) => void afterThisTurn(() => void afterThisTurn(resolve)));
     this.#catchingUp = null;
+  }
+
+  /**
+   * Switches to a new connection pool after a long idle period. If the machine was suspended, it may never learn that
+   * the server closed the old connections. Those are left to close at their own idle timeout.
+   */
+  #replace(): void {
+    const shared = defaultDispatcher();
+    this.#own = shared === undefined ? null : { agent: agentLike(shared), inPlaceOf: shared };
   }
 }
