@@ -20,7 +20,7 @@ async function loadProgram() {
       input: fileURLToPath(source),
       platform: 'node',
       external: ['pg', 'mysql2/promise', 'prom-client'],
-      resolve: commandBundle.resolve,
+      resolve: { ...commandBundle.resolve },
       // The program finds its package.json from here.
       transform: { define: { 'import.meta.url': JSON.stringify(source.href) } },
       output: { dir: folder, entryFileNames: '[name].mjs', chunkFileNames: '[name]-[hash].mjs' },
