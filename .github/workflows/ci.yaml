@@ -47,7 +47,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # The step `behaviour` builds earlier releases from the history.
+          # The step `behaviour` builds the last release from the history.
           fetch-depth: ${{ matrix.step == 'behaviour' && '0' || '1' }}
       - uses: actions/setup-node@v5
         with:
