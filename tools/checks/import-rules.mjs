@@ -216,8 +216,16 @@ const overrides = [
     message: 'The cron expressions of contracts import croner alone.',
   }),
   restrict(['libs/client/src/**'], {
-    group: allBut('zod', 'zod/**', '@standard-schema', '@standard-schema/spec', '@spool', '@spool/contracts'),
-    message: 'client imports contracts, zod and the types of Standard Schema alone.',
+    group: allBut(
+      'zod',
+      'zod/**',
+      'eventsource-parser',
+      '@standard-schema',
+      '@standard-schema/spec',
+      '@spool',
+      '@spool/contracts',
+    ),
+    message: 'client imports contracts, zod, eventsource-parser and the types of Standard Schema alone.',
   }),
   restrict(['libs/client/src/testing/**'], {
     group: allBut('zod', '@spool', '@spool/contracts', '@spool/contracts/cron', '@spool/thread-engine'),

@@ -6,7 +6,6 @@ import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'rolldown';
-import commandBundle from '../../apps/cli/rolldown.config.mjs';
 
 /** @typedef {{ runProgram: (words: string[], surroundings: object) => Promise<number> }} Program */
 /** @typedef {{ name: string, description: string, help: string, commands: Command[] }} Command */
@@ -20,7 +19,11 @@ async function loadProgram() {
       input: fileURLToPath(source),
       platform: 'node',
       external: ['pg', 'mysql2/promise', 'prom-client'],
-      resolve: { ...commandBundle.resolve },
+      resolve: {
+        conditionNames: ['@spool/source', 'node', 'default'],
+        // A bundler cannot follow the calls of `require` in its main file.
+        alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
+      },
       // The program finds its package.json from here.
       transform: { define: { 'import.meta.url': JSON.stringify(source.href) } },
       output: { dir: folder, entryFileNames: '[name].mjs', chunkFileNames: '[name]-[hash].mjs' },

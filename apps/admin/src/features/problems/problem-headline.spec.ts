@@ -4,7 +4,7 @@ import { headlineOf } from './problem-headline.js';
 it.each([
   [
     'An error is rising: 32 dead tasks · HTTP_401',
-    { kind: 'rising-error', numbers: { recentDeaths: 92, deadTasks: 32 }, message: 'x Last error: HTTP_401' },
+    { kind: 'rising-error', numbers: { recentDeaths: 92, deadTasks: 32 }, headline: 'HTTP_401' },
   ],
   [
     'An error is rising: 32 dead tasks · 503 · Clearing is closed · Unavailable',

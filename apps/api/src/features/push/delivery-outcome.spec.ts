@@ -47,7 +47,8 @@ describe('The response of a receiver', () => {
     ['an acknowledgement', 'OK', {}, false],
     ['a long page', '<html>', { isWhole: false }, false],
   ])('says why the result is missing only if the body was meant as one: %s', (_, body, more, isMissing) => {
-    const resultError = isMissing ? expect.stringContaining('65,535 bytes') : undefined;
+    const reason = expect.stringContaining('65,535 bytes');
+    const resultError = isMissing ? reason : undefined;
     expect(answered(200, body, more)).toEqual({ kind: 'completed', resultError, mayStillRun: false });
   });
 

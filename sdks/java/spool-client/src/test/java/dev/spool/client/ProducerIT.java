@@ -110,7 +110,7 @@ class ProducerIT extends WithSpool {
         spool.enqueueJoin(
             queue,
             List.of(NewTask.of(1), NewTask.of(1), NewTask.of(0)),
-            NewJoin.of(NewTask.of("last", null)).withName("all"));
+            NewJoin.of(NewTask.of("last", null)).withName("all").withWaitForDead(false));
     try (var worker =
         spool
             .worker(queue)
