@@ -374,7 +374,7 @@ export const taskControls: readonly Control[] = [
     name: 'a result is lost',
     layers: wrongApi(
       'core/change/write-endings.js',
-      'const isPlain = ({ result, task })=>result === null && task.lease !== null;',
+      'const isPlain = ({ result, resultError, task })=>result === null && resultError === null && task.lease !== null;',
       'const isPlain = ({ task })=>task.lease !== null;',
     ),
     reason: /^R13: task \d+ has the result null/,

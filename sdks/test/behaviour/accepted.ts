@@ -90,8 +90,6 @@ export const accepted: Record<string, readonly Entry[]> = {
     {
       changelog: "Pydantic's conversions apply to Python's dataclasses and plain values",
       outcomes: {
-        datetime:
-          'stores "2020-01-02T00:00:00+00:00", COMPLETED "datetime.datetime(2020, 1, 2, 0, 0, tzinfo=TzInfo(0))"',
         'text-for-number': 'stores {"id":"7"}, COMPLETED "Order(id=7, total=None)"',
       },
     },
