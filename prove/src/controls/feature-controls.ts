@@ -47,8 +47,8 @@ export const featureControls: readonly Control[] = [
     name: 'every other time of a schedule is lost',
     layers: wrongEngine(
       'recurrence.js',
-      'nextAtMs = nextTime(Math.max(nextAtMs, windowStartMs));',
-      'nextAtMs = nextTime(nextTime(Math.max(nextAtMs, windowStartMs)) ?? 0);',
+      'followingMs = nextTime(Math.max(atMs, windowStartMs));',
+      'followingMs = nextTime(nextTime(Math.max(atMs, windowStartMs)) ?? 0);',
     ),
     reason: /^R16: the time \d+ of ticks-\d has no task/,
     trouble: 'none',
