@@ -20,7 +20,7 @@ const textOf = (pointer: string, value: unknown): string => {
   );
 };
 
-/** Naming one of these settings turns another setting off, unless that is named too. */
+/** A declaration that names a key of this map turns off its value, unless it names both. */
 const turnedOffBy: Readonly<Record<string, string>> = {
   deadMs: 'keepDead',
   catchUp: 'catchUpBeyondWindow',

@@ -60,7 +60,10 @@ export interface DueTimes {
   readonly hasMore: boolean;
 }
 
-/** The latest time after `afterMs` and up to `untilMs`, or null. It is found by bisection, as times are only given forwards. */
+/**
+ * The latest time after `afterMs` and up to `untilMs`, or null. `nextTime` only looks forwards, so this function
+ * bisects the range.
+ */
 const latestTime = (nextTime: NextTime, afterMs: number, untilMs: number): number | null => {
   let latestMs: number | null = null;
   for (let [lowMs, highMs] = [afterMs, untilMs]; lowMs < highMs;) {

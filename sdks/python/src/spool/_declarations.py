@@ -108,7 +108,7 @@ _TURNED_OFF_BY = {
     "catchUp": "catchUpBeyondWindow",
     "catchUpWindowMs": "catchUpBeyondWindow",
 }
-"""Naming one of these settings turns another setting off, unless that is named too."""
+"""A declaration that names a key of this map turns off its value, unless it names both."""
 
 
 def _differences(wanted: object, stored: object, path: str = "") -> Iterator[str]:

@@ -140,7 +140,7 @@ final class Declarer {
     return isSame(wanted, stored) ? Stream.empty() : Stream.of(pointer);
   }
 
-  /** Naming one of these settings turns another setting off, unless that is named too. */
+  /** A declaration that names a key of this map turns off its value, unless it names both. */
   private static Map<Object, Object> withImplied(Map<?, ?> wanted) {
     Map<Object, Object> all = new LinkedHashMap<>(wanted);
     if (wanted.containsKey("deadMs")) {
