@@ -140,7 +140,7 @@ final class Declarer {
     return isSame(wanted, stored) ? Stream.empty() : Stream.of(pointer);
   }
 
-  /** A declaration that names a key of this map turns off its value, unless it names both. */
+  /** Adds the settings that a declaration turns off, such as keepDead if it names only deadMs. */
   private static Map<Object, Object> withImplied(Map<?, ?> wanted) {
     Map<Object, Object> all = new LinkedHashMap<>(wanted);
     if (wanted.containsKey("deadMs")) {
