@@ -20,6 +20,7 @@ export * from './override.js';
 export * from './recurrence.js';
 export * from './repair.js';
 export * from './restart-order.js';
+export * from './ring.js';
 export * from './room.js';
 export * from './stuck.js';
 export * from './thread.js';
