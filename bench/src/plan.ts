@@ -37,6 +37,7 @@ const onRequest = {
   size: { short: 1, full: 1 },
 } as const;
 const ofLimits = { ...onRequest, rounds: { short: 0, full: 3 } } as const;
+const ofKeys = { ...ofLimits, sides: spool } as const;
 
 /** Every workload of the benchmark. */
 export const plan: readonly PlannedWorkload[] = [
@@ -158,6 +159,13 @@ export const plan: readonly PlannedWorkload[] = [
   { workload: 'slow-rate', ...ofLimits },
   { workload: 'paused-customer', ...ofLimits },
   { workload: 'obstacles', ...ofLimits },
+  { workload: 'keys-on-one-replica', ...ofKeys },
+  { workload: 'keys-on-three-replicas', ...ofKeys },
+  { workload: 'lone-task', ...ofKeys },
+  { workload: 'small-customer', ...ofKeys },
+  { workload: 'customer-shares', ...ofKeys },
+  { workload: 'due-backlog', ...ofKeys },
+  { workload: 'snapshot-with-keys', ...ofKeys, size: { short: 0.05, full: 1 } },
   { workload: 'day', ...onRequest },
   { workload: 'day-completions', ...onRequest },
   { workload: 'day-scans', ...onRequest },

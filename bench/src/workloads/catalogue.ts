@@ -17,17 +17,20 @@ import { diskSpace } from './growth/disk-space.js';
 import { largeKeyTables } from './growth/large-key-tables.js';
 import { isolation } from './isolation.js';
 import { libraries } from './libraries.js';
+import { dueBacklog } from './limits/due-backlog.js';
+import { keyedRates, loneTask } from './limits/key-costs.js';
 import { changedLimits, lockedLimits } from './limits/limit-rows.js';
 import { longestWaits } from './limits/longest-waits.js';
 import { obstacles } from './limits/obstacles.js';
 import { pausedCustomer } from './limits/paused-customer.js';
 import { slowRate, waitingKeys } from './limits/rates.js';
+import { customerShares, smallCustomer } from './limits/shared-starts.js';
 import { otherTypes, takingTurns, urgentTasks } from './limits/task-types.js';
 import { pushInManyQueues, requestsInManyQueues } from './many-queues.js';
 import { callsInThreads, callsWithoutThreads } from './ordinary-calls.js';
 import { plainRequests } from './plain-requests.js';
 import { queueSettings } from './queue-settings.js';
-import { snapshotInThreads } from './snapshot.js';
+import { snapshotInThreads, snapshotWithKeys } from './snapshot.js';
 import { steadyLoad } from './steady-load.js';
 import { freeTasks, hotThread, lapses, threads } from './throughput.js';
 import type { Workload, WorkloadRun } from './workload.js';
@@ -85,6 +88,13 @@ export const workloads = {
   'slow-rate': onSpool(slowRate),
   'paused-customer': onSpool(pausedCustomer),
   obstacles: onSpool(obstacles),
+  'keys-on-one-replica': onSpool(keyedRates(1)),
+  'keys-on-three-replicas': onSpool(keyedRates(3)),
+  'lone-task': onSpool(loneTask),
+  'small-customer': onSpool(smallCustomer),
+  'customer-shares': onSpool(customerShares),
+  'due-backlog': onSpool(dueBacklog),
+  'snapshot-with-keys': onSpool(snapshotWithKeys),
   'large-key-tables': onSpool(largeKeyTables),
   'disk-space': onSpool(diskSpace),
   day: onDay(dayQuestions),

@@ -1,13 +1,13 @@
 /**
- * The workload `snapshot-in-threads`. An open snapshot keeps InnoDB from purging deleted index entries. The
- * workload measures batches and single steps, first without a snapshot, and then after many tasks have run
- * under a snapshot. Those are 50,000 tasks by default, 200,000 with `--size 4`, and 1,000,000 in the full
- * benchmark.
+ * The workloads `snapshot-in-threads` and `snapshot-with-keys`. An open snapshot keeps InnoDB from purging deleted
+ * index entries. Each workload measures batches and single steps, first without a snapshot, and then after many tasks
+ * have run under a snapshot. Those are 50,000 tasks by default, 200,000 with `--size 4`, and 1,000,000 in the full
+ * benchmark. In `snapshot-with-keys`, each thread belongs to one of 50 limit keys, and the queue has no limits.
  */
 import { createConnection } from 'mysql2/promise';
 import { memoryReading, ratioReading, type Reading, sized, tasksText } from '../readings.js';
 import { queue, type SpoolSide } from '../sides/spool-side.js';
-import { readTask, TaskGenerator } from '../task.js';
+import { type BenchTask, readTask, TaskGenerator } from '../task.js';
 import { batches, fillAndDrain, rateOf, scaled, type Workload } from './workload.js';
 
 const threadCount = 1_000;
@@ -19,13 +19,16 @@ class Traffic {
   readonly violations: string[] = [];
   private readonly generator = new TaskGenerator();
 
-  constructor(private readonly side: SpoolSide) {}
+  constructor(
+    private readonly side: SpoolSide,
+    private readonly keyCount: number,
+  ) {}
 
   /** Returns the tasks per second, over the time of both their enqueue and their drain. */
   async passBatches(count: number): Promise<number> {
     const startedAtMs = performance.now();
     for (let left = count; left > 0; left -= maxBacklog) {
-      const tasks = this.generator.spread(Math.min(left, maxBacklog), threadCount);
+      const tasks = this.nextTasks(Math.min(left, maxBacklog));
       this.violations.push(...(await fillAndDrain(this.side, tasks, batches)).violations);
     }
     return rateOf(count, performance.now() - startedAtMs);
@@ -35,7 +38,7 @@ class Traffic {
   async passSteps(count: number): Promise<number> {
     const { tasks } = this.side.client;
     const startedAtMs = performance.now();
-    for (const task of this.generator.spread(count, threadCount)) {
+    for (const task of this.nextTasks(count)) {
       await this.side.add(task);
       const [taken] = (await tasks.dequeue(queue, { workerId: 'stepper', max: 1, waitMs: stepWaitMs })).tasks;
       if (taken === undefined || readTask(taken.payload).number !== task.number)
@@ -43,6 +46,12 @@ class Traffic {
       await tasks.complete(taken.id, { leaseToken: taken.leaseToken });
     }
     return (performance.now() - startedAtMs) / count;
+  }
+
+  private nextTasks(count: number): BenchTask[] {
+    const tasks = this.generator.spread(count, threadCount);
+    if (this.keyCount === 0) return tasks;
+    return tasks.map((task, index) => ({ limitKey: `customer-${index % this.keyCount}`, ...task }));
   }
 }
 
@@ -62,15 +71,14 @@ const underSnapshot = async <Result>(url: string, work: () => Promise<Result>): 
   }
 };
 
-export const snapshotInThreads: Workload<SpoolSide> = {
-  question:
-    'Does an open snapshot, such as that of a backup, slow Spool down in 1,000 threads? A step is one enqueue, one dequeue and one completion.',
+const snapshotWorkload = (where: string, keyCount: number): Workload<SpoolSide> => ({
+  question: `Does an open snapshot, such as that of a backup, slow Spool down ${where}? A step is one enqueue, one dequeue and one completion.`,
   answer: /^(a step|batches)/,
   async run(side, size, endpoint) {
     const passed = scaled(1_000_000, size);
     const batchCount = Math.min(50_000, Math.ceil(passed / 5));
     const stepCount = Math.min(1_000, Math.max(10, Math.ceil(passed / 250)));
-    const traffic = new Traffic(side);
+    const traffic = new Traffic(side, keyCount);
     const measure = async (when: string) => {
       const perSecond = await traffic.passBatches(batchCount);
       const stepMs = await traffic.passSteps(stepCount);
@@ -107,4 +115,8 @@ export const snapshotInThreads: Workload<SpoolSide> = {
       violations: traffic.violations,
     };
   },
-};
+});
+
+export const snapshotInThreads = snapshotWorkload('in 1,000 threads', 0);
+
+export const snapshotWithKeys = snapshotWorkload('in 1,000 threads of 50 limit keys', 50);

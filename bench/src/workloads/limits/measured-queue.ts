@@ -10,6 +10,13 @@ import { type BenchTask, readTask, TaskGenerator } from '../../task.js';
 import { batches, rateOf, stallTimeoutMs } from '../workload.js';
 
 export const replicas = [0, 1, 2];
+/** In rising order, because a run never stops a replica. */
+export const replicaCounts = [1, replicas.length];
+
+export const replicasText = (count: number): string => (count === 1 ? '1 replica' : `${count} replicas`);
+
+export const workerOnEach = (replicaCount: number, concurrency: number): WorkerPlan[] =>
+  replicas.slice(0, replicaCount).map((replica) => ({ replica, concurrency }));
 
 /** A Node worker. */
 export interface WorkerPlan {
@@ -21,13 +28,13 @@ export interface WorkerPlan {
   readonly handlerMs?: number;
 }
 
-type TaskPlan = Partial<Pick<BenchTask, 'threadId' | 'limitKey' | 'type'>>;
+export type TaskPlan = Partial<Pick<BenchTask, 'threadId' | 'limitKey' | 'type'>>;
 
 const countUnparked = `
   SELECT COUNT(*) FROM tasks t JOIN queues q ON q.id = t.queue_id
   WHERE q.name = ? AND t.lane = '' AND t.ready_at IS NOT NULL`;
 
-/** A queue on three replicas. It records when each task starts, and checks the order of threads. */
+/** A queue on three replicas by default. It records when each task starts, and checks the order of threads. */
 export class MeasuredQueue {
   readonly starts = new Map<number, { readonly task: BenchTask; readonly atMs: number }>();
   /** What the workers have recovered from. */
@@ -44,8 +51,13 @@ export class MeasuredQueue {
     this.clients = side.replicas.map(({ url, apiKey }) => new side.library.SpoolClient({ url, apiKey }));
   }
 
-  static async create(side: SpoolSide, name: string, settings: QueueSettings): Promise<MeasuredQueue> {
-    await side.prepare([name], replicas.length, settings);
+  static async create(
+    side: SpoolSide,
+    name: string,
+    settings: QueueSettings,
+    replicaCount = replicas.length,
+  ): Promise<MeasuredQueue> {
+    await side.prepare([name], replicaCount, settings);
     return new MeasuredQueue(side, name);
   }
 
@@ -54,16 +66,46 @@ export class MeasuredQueue {
     return [...this.ledger.violations(this.starts.size), ...errors];
   }
 
+  next(plan: TaskPlan = {}): BenchTask {
+    return { ...this.generator.next(plan.threadId ?? null), ...plan };
+  }
+
+  generate(count: number, planOf: (index: number) => TaskPlan): BenchTask[] {
+    return Array.from({ length: count }, (_, index) => this.next(planOf(index)));
+  }
+
   async enqueue(count: number, planOf: (index: number) => TaskPlan, priority = 5): Promise<BenchTask[]> {
-    const tasks = Array.from({ length: count }, (_, index) => {
-      const plan = planOf(index);
-      return { ...this.generator.next(plan.threadId ?? null), ...plan };
-    });
+    const tasks = this.generate(count, planOf);
     await sendBatches(tasks, batches.enqueue, async (batch) => {
       const inputs = batch.map((task) => ({ priority, ...taskInput(task) }));
       await this.side.client.tasks.enqueueBatch(this.name, inputs);
     });
     return tasks;
+  }
+
+  /** Enqueues one task with an ordinary client. Consecutive tasks go to different replicas. */
+  async add(task: BenchTask): Promise<void> {
+    await inTurn(this.clients, task.number).tasks.enqueue(this.name, taskInput(task));
+  }
+
+  /** Enqueues in batches. Consecutive batches go to different replicas. */
+  async addBatches(tasks: readonly BenchTask[], shared: { readonly scheduledAt?: Date } = {}): Promise<void> {
+    let sent = 0;
+    await sendBatches(tasks, batches.enqueue, async (batch) => {
+      const inputs = batch.map((task) => ({ ...shared, ...taskInput(task) }));
+      await inTurn(this.clients, sent++).tasks.enqueueBatch(this.name, inputs);
+    });
+  }
+
+  /** Enqueues one task, and returns the milliseconds from the call until it starts. Workers must be running. */
+  async waitOf(task: BenchTask): Promise<number> {
+    const sentAtMs = performance.now();
+    await this.add(task);
+    for (;;) {
+      const start = this.starts.get(task.number);
+      if (start !== undefined) return start.atMs - sentAtMs;
+      await this.untilStarted(this.starts.size + 1);
+    }
   }
 
   /** Enqueues tasks until so many of those that this method has enqueued are waiting. */
