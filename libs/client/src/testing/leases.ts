@@ -22,69 +22,29 @@ import {
 import {
   allowanceOf,
   checkToken,
-  comparePositions,
   decideDeadRoute,
   decideFailure,
   decideRelease,
   decideReservation,
   decideReturn,
-  isExpiredAt,
   isSuspect,
   lapseMessage,
   lapsesAfter,
   roomAfter,
   roomBeside,
   leaseExpiryMs,
-  limitOfKey,
   possiblyRunIds,
-  rankOf,
   reservationMs,
   reservationSize,
   takeTokens,
-  type Limit,
 } from '@spool/thread-engine';
 import { enqueueFollowUps } from './follow-ups.js';
+import { dealTasks, limitsOf } from './ready-tasks.js';
 import { decideReports } from './reports.js';
 import { lastErrorOf, toItemResult, toLeased, toRunningAttempt } from './responses.js';
 import { Refusal, type RouteHandlers } from './router.js';
 import { isoTime, type LeaseRecord, type QueueRecord, type Store, type TaskRecord } from './store.js';
 import { insert } from './tasks.js';
-
-/** The limits that apply to a task, by limit key. The key null stands for the whole queue. */
-const limitsOf = (
-  store: Store,
-  { queue, fields: { limitKey = null } }: TaskRecord,
-): Map<string | null, Limit> => {
-  const { perKey = {}, ...ofQueue } = queue.configuration.limits;
-  const all = new Map<string | null, Limit>([[null, ofQueue]]);
-  return limitKey === null
-    ? all
-    : all.set(limitKey, limitOfKey(perKey, store.overrideOf(queue, limitKey).limits));
-};
-
-/**
- * Yields the tasks that a dequeue may claim, in order (R2, R14, R20, L1 to L3, L10, E1). A yielded task counts towards
- * the limits only if the caller leases it.
- */
-export function* readyTasks(store: Store, queue: QueueRecord): Generator<TaskRecord, void, undefined> {
-  if (queue.pause !== null) return;
-  const tasks = store.list(queue);
-  const running = tasks.filter(({ lease }) => lease !== null);
-  const allows = ([key, limit]: [string | null, Limit]): boolean => {
-    const inProgress = running.filter(({ fields }) => key === null || fields.limitKey === key).length;
-    return allowanceOf(limit, { inProgress, bucket: queue.buckets.get(key) ?? null }, store.nowMs) > 0;
-  };
-  const positions = tasks.flatMap((task) => {
-    const { id, eligibleAtMs, fields } = task;
-    return eligibleAtMs === null || eligibleAtMs > store.nowMs || isExpiredAt(task, store.nowMs)
-      ? []
-      : { id, task, rank: rankOf(fields.priority, eligibleAtMs) };
-  });
-  for (const { task } of positions.sort(comparePositions)) {
-    if (!store.isPaused(task) && [...limitsOf(store, task)].every(allows)) yield task;
-    if (task.lease !== null) running.push(task);
-  }
-}
 
 const expiryMsOf = (
   { nowMs }: Store,
@@ -204,15 +164,14 @@ const dequeue = async (
   const claimReady = (): boolean => {
     if (request.dequeueId !== null && queue.cancelledDequeues.has(request.dequeueId)) return true;
     let skipsSuspects = false;
-    for (const task of readyTasks(store, queue)) {
-      if (request.types?.includes(task.fields.type ?? null) === false) continue;
+    dealTasks(store, queue, request, (task) => {
       if (isSuspect(task)) {
         skipsSuspects ||= !hasRoom(store, request.workerId, task);
-        if (skipsSuspects) continue;
+        if (skipsSuspects) return false;
       }
       claimed.push(claim(store, task, request));
-      if (claimed.length === request.max) break;
-    }
+      return true;
+    });
     leased = claimed.map((held) => reserve(store, held, request, claimed.length));
     if (claimed[0] !== undefined) terms = leaseTermsOf(claimed[0], arrivedAtMs);
     return claimed.length > 0;

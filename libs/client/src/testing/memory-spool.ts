@@ -8,10 +8,11 @@ import type { BodyOf } from '../transport.js';
 import { wholeNumber } from '../worker/options.js';
 import { expireTasks } from './expiry.js';
 import { batchHandlers, closeJoins } from './joins.js';
-import { lapse, leaseHandlers, readyTasks } from './leases.js';
+import { lapse, leaseHandlers } from './leases.js';
 import { MemoryOutbox } from './outbox.js';
 import { overrideHandlers } from './overrides.js';
 import { putQueue, queueHandlers, threadHandlers } from './queues.js';
+import { findStartable } from './ready-tasks.js';
 import { toDetail } from './responses.js';
 import { fetchOf, validate } from './router.js';
 import { nextRuns } from './schedule-runs.js';
@@ -192,8 +193,7 @@ export class MemorySpool {
   #firstUnfinished(name: string | undefined): TaskRecord | undefined {
     const store = this.#store;
     for (const queue of name === undefined ? store.queues.values() : [store.queue(name)]) {
-      const task =
-        store.list(queue).find(({ lease }) => lease !== null) ?? readyTasks(store, queue).next().value;
+      const task = store.list(queue).find(({ lease }) => lease !== null) ?? findStartable(store, queue);
       if (task !== undefined) return task;
     }
     return undefined;

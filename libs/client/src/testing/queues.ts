@@ -97,6 +97,7 @@ export const putQueue = (store: Store, name: string, configuration: QueueConfigu
     dedupKeys: new Map(),
     buckets: new Map(),
     overrides: new Map(),
+    ring: { places: new Map(), lastPlace: 0, cursors: new Map() },
     cancelledDequeues: new Set(),
   };
   store.queues.set(

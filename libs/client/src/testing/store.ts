@@ -24,6 +24,7 @@ import {
   type Override,
   overrideAt,
   type Reservation,
+  type RingCursor,
   standingIds,
   type SettledOutcome,
   type ThreadChange,
@@ -40,6 +41,15 @@ export interface TermsRecord {
 
 export type OverrideRecord = Override<TermsRecord, TermsRecord & Limit>;
 
+/** The order in which the limit keys of a queue take turns (R20). */
+interface RingRecord {
+  /** The places of the keys that had ready tasks at the last dequeue. */
+  readonly places: Map<string, number>;
+  lastPlace: number;
+  /** A cursor for each set of task types. */
+  readonly cursors: Map<string, RingCursor>;
+}
+
 /** A queue, with its dedup keys, rate limit state and overrides. */
 export interface QueueRecord {
   readonly id: number;
@@ -50,6 +60,7 @@ export interface QueueRecord {
   readonly buckets: Map<string | null, Bucket>;
   /** A map from limit key to override. Pauses and limits that have ended stay in the map. */
   readonly overrides: Map<string, OverrideRecord>;
+  readonly ring: RingRecord;
   readonly cancelledDequeues: Set<string>;
   configuration: QueueConfiguration;
   version: number;
