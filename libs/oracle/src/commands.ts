@@ -70,6 +70,10 @@ export interface Dequeue {
   keepaliveTimeoutMs?: number;
   types?: readonly (string | null)[];
   lookahead?: number;
+  /** Names the replica that serves it, because each replica has its own rounds (R20). */
+  replica?: string;
+  /** The tasks that the service handed out. The model follows them where R20 leaves a choice. */
+  chosenIds?: readonly number[];
 }
 
 /**

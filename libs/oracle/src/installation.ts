@@ -1,3 +1,5 @@
+import type { Rounds } from './rounds.js';
+
 /** The delay before a retry: fixed, or growing by `factor` with each attempt up to `maxMs`. */
 export interface Backoff {
   type: 'fixed' | 'exponential';
@@ -164,6 +166,8 @@ export interface Installation {
   holds: readonly { thread: string; deadId: number | null }[];
   /** The list is replaced, never changed. */
   overrides: readonly Override[];
+  /** The rounds of each replica, queue and set of types (R20). The map is replaced, never changed. */
+  rounds: ReadonlyMap<string, Rounds>;
   dedupKeys: DedupKey[];
   joins: Join[];
   nextId: number;
@@ -200,6 +204,7 @@ export function newInstallation(queues: readonly QueueSettings[], firstId = 1): 
     lastArrivals: [],
     holds: [],
     overrides: [],
+    rounds: new Map(),
     dedupKeys: [],
     joins: [],
     nextId: firstId,
@@ -322,7 +327,7 @@ export function readyTasks(installation: Installation, queueName: string, nowMs:
 }
 
 /** The priority with which an eligible task competes (R20, R21). */
-function priorityOf(installation: Installation, task: Task): number {
+export function priorityOf(installation: Installation, task: Task): number {
   if (task.thread === null || !queueNamed(installation, task.queue).inheritPriority) return task.priority;
   const members = membersOf(installation, task.thread).filter(({ queue }) => queue === task.queue);
   return Math.min(...members.map(({ priority }) => priority));

@@ -3,6 +3,7 @@ import type { Accepted, Dequeue, Extension, ItemResult, LeaseProof, Refused } fr
 import {
   hasSlot,
   type Installation,
+  priorityOf,
   type Queue,
   queueNamed,
   readyTasks,
@@ -10,6 +11,7 @@ import {
   visibleTask,
 } from './installation.js';
 import { type HeldTask, holderOf, lineOf, reserve } from './reservation.js';
+import { afterStart, type Candidate, nextStart, noRounds } from './rounds.js';
 
 export function expiry(queue: Queue, startedAtMs: number, wantedMs: number): number {
   return queue.maxRunMs === 0 ? wantedMs : Math.min(wantedMs, startedAtMs + queue.maxRunMs);
@@ -51,19 +53,53 @@ function hasRoom(installation: Installation, workerId: string, suspect: Task): b
     .every((other) => !isIsolatedIn(other, other.attempt) && !isIsolatedIn(suspect, suspect.attempt + 1));
 }
 
+type ReadyTask = Candidate & { readonly task: Task };
+
 /**
- * Claims up to `max` ready tasks of a queue, in its order (R2, R14, R20). It passes other types, saturated keys and
- * all suspects from the first for which the worker has no room.
+ * R33: a dequeue skips all suspects from the first for which its worker has no room. Between the keys of one priority,
+ * only the service's choice shows which suspect came first.
  */
+function withoutSkipped(ready: ReadyTask[], refused: ReadyTask[], chosenId?: number): ReadyTask[] {
+  const isSkippedFor = (one: ReadyTask, other: ReadyTask): boolean =>
+    one.priority === other.priority && one.limitKey !== other.limitKey
+      ? one.id !== chosenId
+      : ready.indexOf(other) <= ready.indexOf(one);
+  return ready.filter((one) => !isSuspect(one.task) || !refused.some((other) => isSkippedFor(one, other)));
+}
+
+/** Chooses the next task of a dequeue among those that have a slot, and counts it in the rounds (R20). */
+function takeTurn(
+  installation: Installation,
+  { queue, types, workerId, replica }: Dequeue,
+  tasks: readonly Task[],
+  chosenId?: number,
+): Task | undefined {
+  const ready = tasks.map((task) => {
+    return { task, id: task.id, limitKey: task.limitKey, priority: priorityOf(installation, task) };
+  });
+  const refused = ready.filter(({ task }) => isSuspect(task) && !hasRoom(installation, workerId, task));
+  const candidates = withoutSkipped(ready, refused, chosenId);
+  if (installation.tasks.every(({ limitKey }) => limitKey === null)) return candidates[0]?.task;
+  const name = JSON.stringify([replica, queue, types?.toSorted()]);
+  // A skipped suspect may have used the turn of its key.
+  const rounds = refused.length > 0 ? noRounds : (installation.rounds.get(name) ?? noRounds);
+  const next = nextStart(rounds, candidates, chosenId);
+  if (next === undefined) return undefined;
+  const after = refused.length > 0 ? noRounds : afterStart(rounds, candidates, next);
+  installation.rounds = new Map(installation.rounds).set(name, after);
+  return next.task;
+}
+
+/** Claims up to `max` ready tasks of a queue (R2, R14, R20). It passes other types and saturated keys. */
 export function dequeue(installation: Installation, request: Dequeue, nowMs: number): ItemResult[] {
-  const { queue, max, types } = request;
+  const { queue, max, types, chosenIds } = request;
+  const wanted = readyTasks(installation, queue, nowMs).filter(({ type }) => types?.includes(type) !== false);
   const claimed: HeldTask[] = [];
-  let skipsSuspects = false;
-  for (const task of readyTasks(installation, queue, nowMs)) {
-    const isWanted = claimed.length < max && (types === undefined || types.includes(task.type));
-    if (!isWanted || !hasSlot(installation, task)) continue;
-    if (isSuspect(task) && !hasRoom(installation, request.workerId, task)) skipsSuspects = true;
-    if (!isSuspect(task) || !skipsSuspects) claimed.push(claim(installation, task, request, nowMs));
+  while (claimed.length < max) {
+    const withSlot = wanted.filter((task) => task.state === 'ENQUEUED' && hasSlot(installation, task));
+    const task = takeTurn(installation, request, withSlot, chosenIds?.[claimed.length]);
+    if (task === undefined) break;
+    claimed.push(claim(installation, task, request, nowMs));
   }
   const threads = claimed.filter(({ task }) => task.thread !== null).length;
   return claimed.map(({ task, lease }): ItemResult => {

@@ -50,6 +50,8 @@ describe('Overrides', () => {
     });
     changeOverride(model, keyA, { maxInProgress: 3 });
     changeOverride(model, { queue: 'q', limitKey: 'b' }, { maxInProgress: 1 });
-    expect(take()).toEqual([1, 2, 3, 5, 7]);
+    expect(take()).toEqual([1, 5, 7, 2, 8]);
+    perform(model, { kind: 'delete', ids: [7, 8] }, 1);
+    expect(take()).toEqual([3]);
   });
 });

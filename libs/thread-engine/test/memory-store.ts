@@ -29,26 +29,42 @@ function enqueue(transaction: Transaction, tasks: readonly NewTask[]): ItemResul
   return arrivedIds.map((id, index) => ({ id, status: 'ok', scheduledAtMs: times[index] ?? 0 }));
 }
 
-/** Claims ready tasks without a change of their threads. */
-function dequeue({ tables, engine, nowMs }: Transaction, command: CommandOf<'dequeue'>): ItemResult[] {
-  const queue = tables.queueNamed(command.queue);
-  if (queue.paused) return [];
-  const ready = [...tables.tasks.values()]
-    .flatMap((task) => {
-      const { eligibleAtMs } = task;
-      const isReady = task.queue === queue.name && eligibleAtMs !== null && eligibleAtMs <= nowMs;
-      return isReady && command.types?.includes(task.type) !== false
-        ? [{ task, eligibleAtMs, lapses: task.lapses, attempt: task.attempt, maxAttempts: task.maxAttempts }]
-        : [];
-    })
-    .sort((left, right) => left.eligibleAtMs - right.eligibleAtMs || left.task.id - right.task.id);
+/** Deals the ready tasks that a dequeue takes. All keys have the place 0, as in the main lane. */
+function choose({ tables, engine, nowMs }: Transaction, command: CommandOf<'dequeue'>) {
+  const ready = [...tables.tasks.values()].flatMap((task) => {
+    const { id, limitKey, eligibleAtMs } = task;
+    const isReady = task.queue === command.queue && eligibleAtMs !== null && eligibleAtMs <= nowMs;
+    return isReady && command.types?.includes(task.type) !== false
+      ? [{ task, limitKey, id: String(id), rank: eligibleAtMs }]
+      : [];
+  });
+  const name = JSON.stringify([command.queue, command.types?.toSorted()]);
+  const cursor = new Map(tables.cursors.get(name));
+  const inOrder = engine
+    .dealAll(ready, cursor, () => 0)
+    .map((dealt) => {
+      const { task } = dealt.task;
+      return { dealt, task, lapses: task.lapses, attempt: task.attempt, maxAttempts: task.maxAttempts };
+    });
   const { max: wanted, workerId: holder } = command;
   const held = [...tables.tasks.values()].filter(
     ({ token, workerId }) => token !== null && workerId === holder,
   );
   const rooms = new Map([[holder, engine.roomBeside(held)]]);
-  const [all = []] = engine.shareOut(ready, [{ max: ready.length, holder }], rooms);
+  const [all = []] = engine.shareOut(inOrder, [{ max: inOrder.length, holder }], rooms);
   const taken = all.slice(0, wanted);
+  const started = taken.map(({ dealt }) => dealt);
+  engine.advance(cursor, started, 0);
+  tables.cursors.set(name, cursor);
+  return taken;
+}
+
+/** Claims ready tasks without a change of their threads. */
+function dequeue(transaction: Transaction, command: CommandOf<'dequeue'>): ItemResult[] {
+  const { tables, engine, nowMs } = transaction;
+  const queue = tables.queueNamed(command.queue);
+  if (queue.paused) return [];
+  const taken = choose(transaction, command);
   const lookahead = { ofQueue: queue.lookahead, ofRequest: command.lookahead ?? 0 };
   const tasks = taken.filter(({ task }) => task.thread !== null).length;
   const max = engine.reservationSize(lookahead, { tasks, total: 1_000 });

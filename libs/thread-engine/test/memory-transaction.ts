@@ -7,6 +7,7 @@ import type {
   MemberReference,
   ReservableMember,
   Reservation,
+  RingCursor,
   SettledOutcome,
   ThreadChange,
   ThreadPlan,
@@ -21,6 +22,8 @@ export type Engine = Pick<
   | 'lapsesAfter'
   | 'roomBeside'
   | 'shareOut'
+  | 'dealAll'
+  | 'advance'
   | 'compareFirstRuns'
   | 'decideAdvance'
   | 'decideReport'
@@ -75,6 +78,8 @@ export class Tables {
   ended = new Map<number, EndedRow>();
   /** The outcomes of settled tokens, by `id#token`. */
   outcomes = new Map<string, SettledOutcome>();
+  /** By queue and set of types. A cursor is replaced, never changed. */
+  cursors = new Map<string, RingCursor>();
   nextId = 1;
   nextToken = 1;
 
@@ -86,6 +91,7 @@ export class Tables {
     copy.leases = new Map(this.leases);
     copy.ended = new Map(this.ended);
     copy.outcomes = new Map(this.outcomes);
+    copy.cursors = new Map(this.cursors);
     copy.nextId = this.nextId;
     copy.nextToken = this.nextToken;
     return copy;

@@ -192,10 +192,13 @@ const burst = fc
   .record({
     queue: hotQueue,
     threadId: fc.constantFrom('A', 'B'),
-    tasks: fc.array(fc.oneof(rarely({ type: 'mail' }), rarely({ limitKey: 'key' })), {
-      minLength: 2,
-      maxLength: 5,
-    }),
+    tasks: fc.array(
+      fc.oneof(rarely({ type: 'mail' }), rarely({ limitKey: 'key' }), rarely({ limitKey: 'other' })),
+      {
+        minLength: 2,
+        maxLength: 5,
+      },
+    ),
   })
   .map(({ tasks, ...common }): CommandIn => () => ({
     kind: 'enqueue',

@@ -54,6 +54,12 @@ function performOnStore(world: World, command: Command, nowMs: number): ItemResu
   }
 }
 
+/** R20 leaves the order of the keys in a round open, so the model has to know what the engine chose. */
+function withChoices(command: Command, actual: ItemResult[] | Error): Command {
+  if (command.kind !== 'dequeue' || actual instanceof Error) return command;
+  return { chosenIds: actual.map(({ id }) => id), ...command };
+}
+
 function isSameRow<Row extends object>(expected: Row, actual: Row | undefined): boolean {
   if (actual === undefined) return false;
   for (const column in expected) {
@@ -93,7 +99,8 @@ function compareViews(expected: Observation, actual: Observation): string[] {
 /** Performs a command on model and store, in place, and compares results and visible states. */
 export function step(world: World, command: Command, nowMs: number): StepResult {
   const before = world.observed;
-  const results = perform(world.installation, command, nowMs);
+  const actual = performOnStore(world, command, nowMs);
+  const results = perform(world.installation, withChoices(command, actual), nowMs);
   const after = observe(world.installation);
   const leases = [...world.leases];
   for (const result of results)
@@ -107,7 +114,6 @@ export function step(world: World, command: Command, nowMs: number): StepResult 
     leases,
   };
 
-  const actual = performOnStore(world, command, nowMs);
   if (actual instanceof Error) return { world: next, differences: [`the engine threw: ${actual.message}`] };
   const differences = [
     // Only results have optional columns, so only they are compared in both directions.

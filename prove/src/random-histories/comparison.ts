@@ -328,9 +328,17 @@ const setForwardedId = (model: Model, claimed: ModelResult, reportedId: number |
   return { ...claimed, id: reportedId };
 };
 
+/** The model has a task that the same call has forwarded under another id, with the same payload. */
+const idsInModel = (model: Model, claimed: ClaimedTask | undefined): number[] => {
+  if (claimed === undefined) return [];
+  const task =
+    taskNamed(model, claimed.id) ?? model.tasks.findLast(({ payload }) => payload === claimed.marker);
+  return [task?.id ?? claimed.id];
+};
+
 const claimOneByOne = (
   model: Model,
-  { request, response }: Entry,
+  { request, response, startedAtMs }: Entry,
   queue: string,
   claimMs: number,
 ): ModelResult[] => {
@@ -338,6 +346,8 @@ const claimOneByOne = (
   const { max, workerId, keepaliveTimeoutMs, types, lookahead = 0 } = request.claim;
   const options = {
     lookahead,
+    // The history does not say which replica served a call, so the rounds are judged within each response.
+    replica: String(startedAtMs),
     ...(keepaliveTimeoutMs === undefined ? {} : { keepaliveTimeoutMs }),
     ...(types === undefined ? {} : { types }),
   };
@@ -345,7 +355,8 @@ const claimOneByOne = (
   // One task at a time, so that each gets the token of the response.
   for (let index = 0; index < max; index += 1) {
     model.nextToken = response?.claimed[index]?.token ?? model.nextToken;
-    const one = perform(model, { kind: 'dequeue', queue, max: 1, workerId, ...options }, claimMs);
+    const chosenIds = idsInModel(model, response?.claimed[index]);
+    const one = perform(model, { kind: 'dequeue', queue, max: 1, workerId, chosenIds, ...options }, claimMs);
     if (one.length === 0) break;
     results.push(...one.map((each) => setForwardedId(model, each, response?.claimed[index]?.id)));
   }
