@@ -24,6 +24,7 @@ import { backlogsStage } from './traffic/backlog-traffic.js';
 import { quietQueuesStage } from './traffic/quiet-traffic.js';
 import { stepsStage } from './faults/steps-stage.js';
 import { suspectsStage } from './traffic/suspect-traffic.js';
+import { turnsStage } from './traffic/turn-traffic.js';
 import { minuteMs } from './time.js';
 import { steadyTraffic } from './traffic/traffic.js';
 
@@ -36,6 +37,7 @@ const stages: readonly Stage[] = [
   steadyTraffic,
   shortFaultsStage,
   quietQueuesStage,
+  turnsStage,
   backlogsStage,
   limitsStage,
   hotThreadsStage,

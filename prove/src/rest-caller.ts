@@ -7,10 +7,12 @@ import { answerWithinMs } from './faults/unanswered-calls.js';
 const pauseAfterFailureMs = 20;
 const insistMs = 60_000;
 
-interface CallOptions {
+export interface CallOptions {
   readonly idempotencyKey?: string;
   /** The caller hangs up after this time. */
   readonly timeoutMs?: number;
+  /** The index of the replica to call, in place of a random one. */
+  readonly replica?: number;
 }
 
 /** Calls random replicas over plain REST. It records the calls that change something, but not for the checker. */
@@ -61,7 +63,7 @@ export class RestCaller {
 
   private async send(method: string, path: string, body: string | null, options: CallOptions) {
     const { installation, random } = this;
-    const url = installation.urlOf(random.pick(installation.runningIndexes) ?? 0);
+    const url = installation.urlOf(options.replica ?? random.pick(installation.runningIndexes) ?? 0);
     if (url === null) return null;
     const { idempotencyKey, timeoutMs = answerWithinMs } = options;
     const headers = {

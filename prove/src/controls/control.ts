@@ -45,6 +45,7 @@ export interface Control {
     | 'expiry'
     | 'early-tasks'
     | 'quiet-queues'
+    | 'turns'
     | 'backlogs'
     | 'suspects'
     | 'bursts'

@@ -388,6 +388,20 @@ export const featureControls: readonly Control[] = [
     workload: 'commands',
   },
   {
+    name: 'each claim begins a round with the first key',
+    layers: wrongEngine('ring.js', 'if (isInRound(round, key))', 'if (false)'),
+    reason: /^R20: .* out of turn/,
+    trouble: 'none',
+    workload: 'turns',
+  },
+  {
+    name: 'tasks without a key wait for all keys',
+    layers: wrongEngine('ring.js', 'isKeyNext = next.key === null', 'isKeyNext = true'),
+    reason: /^R20: .* out of turn/,
+    trouble: 'none',
+    workload: 'turns',
+  },
+  {
     name: 'a search ignores a more urgent task of a second type',
     layers: wrongApi('store/claim/ready-search.js', 'list.map((type)=>', 'list.slice(0, 1).map((type)=>'),
     reason: /^R20: a worker got /,

@@ -33,6 +33,7 @@ import type { StepTraffic } from '../traffic/step-traffic.js';
 import { SuspectTraffic } from '../traffic/suspect-traffic.js';
 import { controlTraffic, onlyBursts, trafficQueues } from '../traffic/traffic-plan.js';
 import { checkTraffic, Traffic } from '../traffic/traffic.js';
+import { TurnTraffic } from '../traffic/turn-traffic.js';
 import path from 'node:path';
 
 const controls = [...taskControls, ...featureControls];
@@ -333,6 +334,7 @@ const runModified = async (
         return await runQuietly(new QuietTraffic(installation, new Random(seed)));
       if (workload === 'backlogs')
         return await runQuietly(new BacklogTraffic(installation, new Random(seed)));
+      if (workload === 'turns') return await runQuietly(new TurnTraffic(installation, new Random(seed)));
       if (workload === 'suspects') return await raceForSuspects(installation, seed);
       if (workload === 'bursts') return await runOn(installation, trouble, seed, onlyBursts);
       if (workload === 'limits') return await press(new LimitedTraffic(installation, new Random(seed)));

@@ -147,7 +147,8 @@ export class EarlyTasks {
     for (const [index, [way, prepare]] of Object.entries(ways).entries()) {
       // With a priority of its own, a task is not found merely because another one is.
       const priority = (round + index) % 10;
-      const writer = new Writer(writing, () => ({ ...this.newTask(), priority }), longAgoMs);
+      const key = priority % 2 === 0 ? {} : { limitKey: `key-${index % 3}` };
+      const writer = new Writer(writing, () => ({ ...this.newTask(), ...key, priority }), longAgoMs);
       prepared.push({ way, makeEligible: await prepare(writer, `early-${round}-${index}`) });
     }
     for (const untilMs = nowMs() + settleMs; nowMs() < untilMs;) await this.step(reading);

@@ -93,8 +93,8 @@ export class Producer {
       return;
     }
     const size = this.random.happens(25) ? this.random.between(2, 6) : 1;
-    const sent = Array.from({ length: size }, () => this.newTask());
     const queue = randomQueue(this.random);
+    const sent = Array.from({ length: size }, () => ({ ...this.newTask(), ...this.limitKeyIn(queue) }));
     if (this.random.happens(15)) await this.sendRepeatedly(queue, sent);
     else this.addTasks(await this.client.enqueue(queue, sent));
     await pause(this.random.between(0, 10));
@@ -133,6 +133,11 @@ export class Producer {
       ...(random.happens(30) ? { type: random.pick(taskTypes) ?? 'type-1' } : {}),
       ...this.ownBackoff(),
     };
+  }
+
+  private limitKeyIn(queue: string): Pick<SentTask, 'limitKey'> {
+    const hasKey = this.plan.keyedQueues.includes(queue) && this.random.happens(70);
+    return hasKey ? { limitKey: `key-${this.random.between(1, 4)}` } : {};
   }
 
   private ownBackoff(): Pick<SentTask, 'backoff'> {

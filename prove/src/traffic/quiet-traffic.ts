@@ -4,7 +4,7 @@ import { cutEitherSide } from '../faults/faults.js';
 import type { Finding } from '../history.js';
 import type { Installation } from '../installation.js';
 import { Random } from '../random.js';
-import { RestCaller } from '../rest-caller.js';
+import { type CallOptions, RestCaller } from '../rest-caller.js';
 import { goesOn, type Stage } from '../stage.js';
 import { ApiReader } from './clients.js';
 
@@ -14,6 +14,7 @@ export interface Task {
   readonly id: string;
   readonly payload: string;
   readonly leaseToken?: string;
+  readonly scheduledAt?: string;
 }
 
 interface Response {
@@ -95,12 +96,15 @@ export class QuietTraffic {
     queue: string,
     held: readonly Task[],
     wanted: object = { max: 1 },
+    options: CallOptions = {},
   ): Promise<Response> {
     const complete = held.map(({ id, leaseToken }) => ({ id, leaseToken }));
-    const response = await this.post(queue, 'exchange', {
-      complete,
-      dequeue: { workerId: queue, ...wanted },
-    });
+    const response = await this.post(
+      queue,
+      'exchange',
+      { complete, dequeue: { workerId: queue, ...wanted } },
+      options,
+    );
     if (response.complete?.some(({ status }) => status !== 'ok') === true)
       this.fail('R12', `the token of ${textOf(held)} was refused`);
     return response;
@@ -117,8 +121,8 @@ export class QuietTraffic {
     throw new QueueLost();
   }
 
-  protected async post(queue: string, path: string, body: object): Promise<Response> {
-    const response = await this.rest.post(`/v1/queues/${queue}/${path}`, body);
+  protected async post(queue: string, path: string, body: object, options?: CallOptions): Promise<Response> {
+    const response = await this.rest.post(`/v1/queues/${queue}/${path}`, body, options);
     if (response === undefined) throw new QueueLost();
     return response as Response;
   }

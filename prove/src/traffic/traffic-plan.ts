@@ -52,6 +52,8 @@ export interface TrafficPlan {
   readonly maxLive: number;
   /** Whether {@link BurstTraffic} runs beside the other clients. */
   readonly hasBursts: boolean;
+  /** The queues in which most tasks have a limit key. */
+  readonly keyedQueues: readonly string[];
 }
 
 /** Traffic with every kind of call, dense enough for concurrent calls on one thread. */
@@ -63,6 +65,7 @@ export const denseTraffic: TrafficPlan = {
   threadLifetimeMs: 2_500,
   maxLive: 120,
   hasBursts: true,
+  keyedQueues: ['fair', 'own'],
 };
 
 /** 64 clients for the same few threads, so that many calls wait for the locks of each thread. */

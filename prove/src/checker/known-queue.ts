@@ -1,0 +1,96 @@
+import { afterStart, allowedStarts, type Candidate, noRounds, type Rounds } from '@spool/oracle/rounds.js';
+import type { Finding } from '../history.js';
+
+export interface KnownTask extends Candidate {
+  readonly id: string;
+  readonly type: string;
+  readonly scheduledAtMs: number;
+  /** Until this time, the task may be in the main lane behind tasks without a key, where claims miss it. */
+  readonly mayBeMissedUntilMs: number;
+}
+
+/** A dequeue that holds no other task of its queue, and its response. */
+export interface Dequeue {
+  readonly replica: number;
+  readonly startedAtMs: number;
+  readonly max: number;
+  readonly types?: readonly string[] | undefined;
+  readonly ids: readonly string[];
+}
+
+/** A claim reads about 20 entries of the main lane. With fewer tasks without a key, it sees every keyed task. */
+const minHidingTasks = 10;
+
+const nameOf = ({ id, limitKey, priority }: KnownTask): string =>
+  `task ${id} (${limitKey ?? 'no key'}, priority ${priority})`;
+
+/** The ready tasks of a queue with one caller, against which each of its dequeues is judged (R20, L3, L10). */
+export class KnownQueue {
+  readonly paused = new Set<string>();
+  private ready: KnownTask[] = [];
+  private readonly rounds = new Map<string, Rounds>();
+
+  constructor(
+    readonly name: string,
+    private readonly slotsPerKey = Infinity,
+  ) {}
+
+  /** Adds tasks in the order of their ids, which the stable sort keeps. */
+  add(tasks: readonly KnownTask[]): void {
+    this.ready = [...this.ready, ...tasks].sort(
+      (left, right) => left.priority - right.priority || left.scheduledAtMs - right.scheduledAtMs,
+    );
+  }
+
+  /** Removes the tasks of a dequeue, and returns the first thing that is wrong with them. */
+  take(dequeue: Dequeue): Finding | null {
+    const { replica, types, ids, max } = dequeue;
+    const name = JSON.stringify([replica, types?.toSorted()]);
+    const started: KnownTask[] = [];
+    for (const id of ids) {
+      const task = this.ready.find((one) => one.id === id);
+      if (task === undefined) return { rule: 'R2', text: `task ${id} was handed out, and was not ready` };
+      if (task.limitKey !== null && this.paused.has(task.limitKey))
+        return { rule: 'L10', text: `task ${id} was handed out while the key ${task.limitKey} was paused` };
+      const startable = this.startable(dequeue, started);
+      const seen = this.certainlySeen(startable, dequeue, task);
+      const rounds = this.rounds.get(name) ?? noRounds;
+      const fault = faultOf(task, startable, seen, rounds);
+      if (fault !== null) return { rule: 'R20', text: `a worker got ${nameOf(task)} ${fault}` };
+      this.rounds.set(name, afterStart(rounds, seen, task));
+      this.ready = this.ready.filter((one) => one !== task);
+      started.push(task);
+    }
+    const [left] = ids.length < max ? this.startable(dequeue, started) : [];
+    if (left === undefined) return null;
+    return { rule: 'R20', text: `a worker got ${ids.length} of ${max} tasks, and not ${nameOf(left)}` };
+  }
+
+  private startable({ types }: Dequeue, started: readonly KnownTask[]): KnownTask[] {
+    const hasRoom = (key: string): boolean =>
+      !this.paused.has(key) && started.filter(({ limitKey }) => limitKey === key).length < this.slotsPerKey;
+    return this.ready.filter(
+      ({ type, limitKey }) => types?.includes(type) !== false && (limitKey === null || hasRoom(limitKey)),
+    );
+  }
+
+  private certainlySeen(startable: KnownTask[], { startedAtMs }: Dequeue, started: KnownTask): KnownTask[] {
+    if (this.ready.filter(({ limitKey }) => limitKey === null).length < minHidingTasks) return startable;
+    return startable.filter((task) => task === started || task.mayBeMissedUntilMs < startedAtMs);
+  }
+}
+
+const faultOf = (
+  task: KnownTask,
+  startable: readonly KnownTask[],
+  seen: readonly KnownTask[],
+  rounds: Rounds,
+): string | null => {
+  const [urgent] = startable;
+  if (urgent === undefined || !startable.includes(task)) return 'against its types or the slots of its key';
+  if (urgent.priority < task.priority) return `before the more urgent ${nameOf(urgent)}`;
+  const first = seen.find(({ limitKey }) => limitKey === task.limitKey) ?? task;
+  if (first !== task) return `before the earlier ${nameOf(first)}`;
+  const allowed = allowedStarts(rounds, seen);
+  return allowed.includes(task) ? null : `out of turn, in place of ${allowed.map(nameOf).join(' or ')}`;
+};

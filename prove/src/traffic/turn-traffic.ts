@@ -1,0 +1,55 @@
+import { KnownQueue } from '../checker/known-queue.js';
+import { ApiReader } from './clients.js';
+import { KeyedTraffic, type Kind } from './keyed-traffic.js';
+import { quietStage, type Task } from './quiet-traffic.js';
+
+const callsPerQueue = 150;
+const types = ['a', 'b'];
+const typeSets = [undefined, undefined, undefined, ['a'], ['a', 'b']];
+const priorities = [1, 5, 5, 5, 5, 5, 5, 9];
+
+/**
+ * Queues without limits, in which a few busy keys, new keys and tasks without a key take turns. Delayed tasks of mixed
+ * priorities keep falling due, so that the job parks them beside the claims.
+ */
+export class TurnTraffic extends KeyedTraffic {
+  private keyCount = 0;
+
+  protected override async runQueue(queue: string, isOpen: () => boolean): Promise<void> {
+    const { random } = this;
+    await new ApiReader(this.installation).putQueue(queue, { keepaliveTimeoutMs: 600_000 });
+    const known = new KnownQueue(queue);
+    const percentWithoutKey = random.pick([0, 5, 40]) ?? 0;
+    const enqueue = (length: number, isDelayed: boolean): Promise<void> => {
+      const kinds = Array.from({ length }, () => this.drawKind(percentWithoutKey));
+      return this.enqueue(known, kinds, isDelayed);
+    };
+    await enqueue(random.pick([1, 100, 700]) ?? 1, random.happens(50));
+    let held: readonly Task[] = [];
+    for (let call = 0; call < callsPerQueue && isOpen(); call += 1) {
+      if (random.happens(40)) await enqueue(random.between(1, 8), false);
+      if (random.happens(10)) await enqueue(random.between(1, 40), true);
+      const max = random.pick([1, 1, 2, 3, 8, 20]) ?? 1;
+      held = await this.take(known, held, { max, types: random.pick(typeSets) });
+    }
+  }
+
+  private drawKind(percentWithoutKey: number): Kind {
+    const { random } = this;
+    const busyKey = random.pick(['big', 'big', 'big', 'second', 'third', 'fourth']) ?? '';
+    const key = random.happens(5) ? `new-${(this.keyCount += 1)}` : busyKey;
+    return {
+      type: random.pick(types) ?? '',
+      limitKey: random.happens(percentWithoutKey) ? null : key,
+      priority: random.pick(priorities) ?? 0,
+    };
+  }
+}
+
+export const turnsStage = quietStage(TurnTraffic, {
+  name: 'turns',
+  description:
+    'Limit keys take turns in queues without limits, while delayed tasks of mixed priorities are parked.',
+  weight: 1,
+  minOperations: 200,
+});
