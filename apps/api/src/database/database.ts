@@ -376,7 +376,7 @@ export class Database {
 
   private async writeUntilDone<Result>(
     work: (sql: Sql) => Promise<Result>,
-    { kind, callers, isTriedApart = false, isWatched = false }: TransactionPurpose,
+    { kind, callers, isTriedApart = false, isWatched = false, onFailure }: TransactionPurpose,
     callersWatch?: PacketWatch,
   ): Promise<Result> {
     const policy = isWatched || (isTriedApart && (callers ?? 1) > 1) ? new RetryPolicy(1) : new RetryPolicy();
@@ -400,6 +400,7 @@ export class Database {
         if (attempt.hasWritten) this.commits?.noteCommit();
         return attempt.result;
       } catch (error) {
+        onFailure?.(error);
         if (error instanceof TransactionIdle)
           this.logger?.error(
             { err: error, kind, callers },

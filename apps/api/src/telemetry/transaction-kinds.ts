@@ -25,6 +25,8 @@ export const transactionKinds = [
 /** The purpose of a transaction. */
 export interface TransactionPurpose {
   readonly kind: (typeof transactionKinds)[number];
+  /** Called with the error of each attempt that fails, also if the transaction is then repeated. */
+  readonly onFailure?: (error: unknown) => void;
   /** How many callers the transaction serves. */
   readonly callers?: number;
   /**

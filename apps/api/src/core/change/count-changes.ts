@@ -3,6 +3,7 @@ import { deadRetentionMsOf } from '@spool/contracts';
 import { overtakeOf } from '@spool/thread-engine';
 import { dyingMs } from '../../shared/attempt-summary.js';
 import type { JoinTotals } from '../../store/joins/join-counts.js';
+import { isLimited } from '../../store/queues/queues.js';
 import type { TaskStep } from '../../telemetry/tracing.js';
 import type { LockedTask, LockedTasks } from './locked-tasks.js';
 import { type Change, type FinalChange, isFinal, isRetained, routeOf, type Work } from './changes.js';
@@ -31,9 +32,9 @@ const joinChangeOf = (locked: LockedTasks, change: FinalChange): Partial<JoinTot
 /** Records the queues in which a slot was freed (L6), and the lanes that may have lost a parked task. */
 export const noteLimits = ({ transaction: { freedQueueIds, lanes }, changes }: Work): void => {
   for (const { task, queue } of changes) {
-    if (!queue.hasHadLimits) continue;
-    if (task.lease !== null) freedQueueIds.add(queue.id);
-    else if (task.limitKey !== null && task.eligibleAtMs !== null) lanes.add(queue.id, task.limitKey);
+    if (!queue.mayHaveLanes) continue;
+    if (task.lease !== null && isLimited(queue)) freedQueueIds.add(queue.id);
+    if (task.limitKey !== null && task.eligibleAtMs !== null) lanes.closeIfEmpty(queue.id, task.limitKey);
   }
 };
 

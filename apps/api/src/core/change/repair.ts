@@ -59,7 +59,7 @@ export const repair = (
     case 'counters':
       return repairCounters(transaction, inconsistency.queueId);
     case 'lane':
-      transaction.lanes.add(inconsistency.queueId, inconsistency.limitKey);
+      transaction.lanes.rebuild(inconsistency.queueId, inconsistency.limitKey);
       return Promise.resolve(['wrong_lane']);
   }
 };

@@ -112,6 +112,7 @@ export const restartDead = async (
   const edited = options.payload === null ? {} : { payload: options.payload };
   const copies = placement.tasks.map(({ arrival, row }) => ({
     sourceId: arrival.dead.id,
+    isParked: transaction.parks(arrival.queue, row.attributes, row.eligibleAtMs, placement.schedule.nowMs),
     ...row,
     ...edited,
   }));

@@ -47,7 +47,7 @@ export interface LockedMembers {
 /** The fields of a thread member that are needed to carry out a plan. */
 export type PlannedMember = Pick<
   ThreadMember,
-  'id' | 'scheduledAtMs' | 'queueId' | 'attempt' | 'priority' | 'expiresAtMs'
+  'id' | 'scheduledAtMs' | 'queueId' | 'attempt' | 'priority' | 'expiresAtMs' | 'limitKey'
 >;
 
 /** The plans for several threads by thread key, and the members that the plans refer to by task id. */

@@ -72,7 +72,8 @@ const returnedTasks = ({ transaction, locked, changes, threadPlans }: Work): Map
     const eligibleAtMs =
       plan === undefined ? null : eligibleAtMsAfter(plan, member, { ordering, nowMs: locked.nowMs });
     const attempt = change.kind === 'returned' ? change.attempt : task.attempt;
-    updates.set(id, { id, scheduledAtMs, attempt, eligibleAtMs });
+    const isParked = transaction.parks(queue, task, eligibleAtMs, locked.nowMs);
+    updates.set(id, { id, scheduledAtMs, attempt, eligibleAtMs, isParked });
     if (eligibleAtMs === null) transaction.counters.add(task.queueId, 'waiting', 1);
     else transaction.ready.add(task.queueId, task.type, rankOf(task.priority, eligibleAtMs));
   }
@@ -143,11 +144,16 @@ const claimPromoted = async (
   return new Map([...promotions].filter(([, { member }]) => !claimedIds.has(member.id)));
 };
 
-const writePromotions = ({ transaction, threadPlans }: Work, promotions: Promotions, lines: Lines): void => {
-  const rows = [...promotions.values()].map(({ threadKey, member, eligibleAtMs }) => {
+const writePromotions = (
+  { transaction, locked, threadPlans }: Work,
+  promotions: Promotions,
+  lines: Lines,
+): void => {
+  const rows = [...promotions.values()].map(({ threadKey, member, queue, eligibleAtMs }) => {
     const size = threadPlans.plans.get(threadKey)?.size ?? 0;
     const line = lines.get(threadKey);
-    return { memberId: member.id, eligibleAtMs, size, line };
+    const isParked = transaction.parks(queue, member, eligibleAtMs, locked.nowMs);
+    return { memberId: member.id, eligibleAtMs, isParked, size, line };
   });
   promoteMembers(transaction.sql, rows);
 };

@@ -13,7 +13,7 @@
  * so the index never has two tasks of one thread. Even if it did, the database would refuse the second lease, because a
  * lease's primary key is its thread (R1).
  */
-import { comparePositions, isExpiredAt, type SuspectRoom } from '@spool/thread-engine';
+import { dealAll, isExpiredAt, type SuspectRoom } from '@spool/thread-engine';
 import { idsOf } from '../../shared/collections.js';
 import { isLimited, type QueueNow, type QueueRecord } from '../../store/queues/queues.js';
 import { markClaimed, type ReadyTask } from '../../store/claim/ready-index.js';
@@ -140,7 +140,7 @@ export const chooseUnwritten = (
 ): Promise<Decision> => {
   const { queue } = queueNow;
   const [wanted, types] = [askedOf(group), group.requests[0]?.types];
-  const ofTypes = tasks.filter(({ type }) => types?.has(type) ?? true).sort(comparePositions);
+  const ofTypes = inOrderOfStarts(tasks.filter(({ type }) => types?.has(type) ?? true));
   const first = fittingResponse(ofTypes.slice(0, wanted));
   const [reader, room] = [new ReadyReader(transaction.sql), unlimitedRoom(queue)];
   const suspects = new Suspects(queue.id, group.requests, new Map());
@@ -149,6 +149,10 @@ export const chooseUnwritten = (
     { tasks: first, end: first.length < ofTypes.length ? 'ready' : 'empty' },
   );
 };
+
+/** No other task is ready, so the ring is empty, and a new round begins. */
+const inOrderOfStarts = (tasks: readonly ReadyTask[]): readonly ReadyTask[] =>
+  tasks.length < 2 ? tasks : dealAll(tasks, new Map()).map(({ task }) => task);
 
 /** Inserts the leases of the chosen tasks, and returns one result per group. */
 export const leaseChosen = async (
@@ -172,7 +176,7 @@ const maxRounds = 3;
 
 /**
  * Splits the groups into rounds. The groups in one round lock their tasks at the same time. Two groups in the same
- * queue need separate rounds if they share limits or parked tasks, or could take the same task. SKIP LOCKED does not
+ * queue need separate rounds if they share limits, or could take the same task. SKIP LOCKED does not
  * keep them apart, as it only skips other transactions' locks.
  */
 const roundsOf = (claims: readonly GroupClaim[]): GroupClaim[][] => {
@@ -180,7 +184,7 @@ const roundsOf = (claims: readonly GroupClaim[]): GroupClaim[][] => {
   for (const claim of claims) {
     const { queue, types } = claim;
     const competes = (other: GroupClaim): boolean =>
-      other.queue.id === queue.id && (queue.hasHadLimits || overlap(types, other.types));
+      other.queue.id === queue.id && (isLimited(queue) || overlap(types, other.types));
     const round = rounds.find((others) => !others.some(competes));
     if (round === undefined) rounds.push([claim]);
     else round.push(claim);
@@ -221,7 +225,7 @@ const lockInTurn = async (claim: GroupClaim): Promise<LockedReady> => {
 /**
  * Locks as many of the first ready tasks as the group wants and the room allows, with `FOR UPDATE SKIP LOCKED`. A task
  * that another transaction is claiming or changing is skipped, so no two claims get the same task, and none waits.
- * Tasks whose limit key is full are parked in a lane of that key, where later claims skip them all at once (L3).
+ * Limit keys take turns, and a key without room is skipped (R20, L3).
  */
 const lockTasks = (selection: Selection): Promise<LockedReady> => {
   const { room } = selection;
@@ -284,12 +288,13 @@ const takeRoom = (
   { queue, room, types, wanted }: GroupClaim,
   tasks: readonly ReadyTask[],
   nowMs: number,
-  { end }: LockedReady,
+  { noteStarted }: LockedReady,
 ): void => {
   const digest = digestOf(types);
   if (isLimited(queue)) room.turns.noteTaken(digest, tasks);
   room.take(tasks, nowMs);
-  if (tasks.length < wanted && end !== 'unfinished') room.turns.withdrawUnused(digest);
+  noteStarted?.(tasks, nowMs);
+  if (tasks.length < wanted) room.turns.withdrawUnused(digest);
 };
 
 /** Checks again which locked tasks their limit keys allow, after an override has changed during the claim (L10). */
@@ -308,7 +313,6 @@ const remainderOf = (
   { tasks, end }: LockedReady,
   given: number,
 ): Remainder => {
-  if (end === 'unfinished') return 'ready';
   if (given === 0 && room.leftFree.size > 0) return 'yielded';
   if (end === 'empty' && !suspects.areLeft && given === tasks.length) return 'empty';
   if (given > 0) return room.ofQueue > 0 ? 'ready' : 'blocked';

@@ -35,9 +35,9 @@ const maxReadAgain = 1_000;
 const limitsOf = ({
   name,
   configuration: { limits, breaker },
-  hasHadLimits,
+  mayHaveLanes,
   overridden,
-}: QueueRecord): unknown => [name, limits, breaker, hasHadLimits, overridden];
+}: QueueRecord): unknown => [name, limits, breaker, mayHaveLanes, overridden];
 
 /** Whether the cached queue (`assumed`) has the current limits. If not, the claim used the wrong locks or limits. */
 export const hasSameLimits = (
@@ -46,7 +46,7 @@ export const hasSameLimits = (
 ): current is QueueRecord =>
   current !== undefined &&
   ((current.name === assumed.name &&
-    (revisionOf(current) === revisionOf(assumed) || !current.hasHadLimits)) ||
+    (revisionOf(current) === revisionOf(assumed) || !current.mayHaveLanes)) ||
     isDeepStrictEqual(limitsOf(assumed), limitsOf(current)));
 
 /**

@@ -10,7 +10,7 @@
 import { isExpiredAt, isSuspect } from '@spool/thread-engine';
 import { times } from '../../shared/timers.js';
 import { findQueueWithReady } from '../../store/claim/ready-index.js';
-import type { QueueRecord } from '../../store/queues/queues.js';
+import { isLimited, type QueueRecord } from '../../store/queues/queues.js';
 import type { InsertedIds } from '../../store/tasks/task-inserts.js';
 import type { EarlyChoice, UnwrittenTasks } from '../change/early-choice.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
@@ -18,8 +18,11 @@ import type { ClaimGroup } from './claim-request.js';
 import { chooseUnwritten, type Claim, type Decision, leaseChosen } from './claim.js';
 
 /** Whether a claim in this queue needs nothing but the queue's row and its ready tasks. */
-const isPlain = ({ hasHadLimits, configuration }: QueueRecord): boolean =>
-  !hasHadLimits && !configuration.inheritPriority && configuration.lookahead === 0;
+const isPlain = (queue: QueueRecord): boolean =>
+  !isLimited(queue) &&
+  queue.overridden === 'none' &&
+  !queue.configuration.inheritPriority &&
+  queue.configuration.lookahead === 0;
 
 export class EarlyClaim implements EarlyChoice {
   /** The result of `lease`. Undefined if the callers still need `claimTasks`. */
@@ -53,10 +56,7 @@ export class EarlyClaim implements EarlyChoice {
   async read(): Promise<void> {
     const { sql, cache } = this.transaction;
     const packet = sql.sentPackets + 1;
-    const foundId = await findQueueWithReady(
-      sql,
-      this.queues.map(({ id }) => id),
-    );
+    const foundId = await findQueueWithReady(sql, this.queues);
     const found = this.queues.find(({ id }) => id === foundId);
     if (found === undefined) this.emptyInPacket = packet;
     else cache.withReadyTasks.add(found.name, times.readyTasksMs);

@@ -1,7 +1,7 @@
 import { errorKindOf } from '../../database/database-error.js';
 import { groupBy } from '../../shared/collections.js';
 import { maxSharedPayloadBytes } from '../../store/claim/ready-index.js';
-import type { QueueRecord } from '../../store/queues/queues.js';
+import { isLimited, type QueueRecord } from '../../store/queues/queues.js';
 import type { TransactionPurpose } from '../../telemetry/transaction-kinds.js';
 import type { Arrival, PlacedTask } from '../change/insert.js';
 import { EarlyClaim } from '../claim/early-claim.js';
@@ -83,7 +83,7 @@ export class DirectClaims {
         (row.eligibleAtMs ?? Infinity) <= row.enqueuedAtMs &&
         row.payloadBytes <= maxSharedPayloadBytes &&
         !queue.isPaused &&
-        !(queue.hasHadLimits && this.transactions.limitWaits.mayBeFrozen(queue.id)),
+        !(isLimited(queue) && this.transactions.limitWaits.mayBeFrozen(queue.id)),
     );
     const byQueue = groupBy(due, ({ row }) => row.queueId);
     for (const longPoll of byQueue.size === 0 ? [] : this.longPolls.values()) {

@@ -95,7 +95,7 @@ export class DueQueueReader {
     if (queueIds.length === 0) return [];
     const markedIds = queueIds.filter((id) => this.bookmarks.byQueue.has(id));
     const otherIds = queueIds.filter((id) => !this.bookmarks.byQueue.has(id));
-    const limitedIds = queueIds.filter((id) => this.states.byId.get(id)?.hasHadLimits === true);
+    const limitedIds = queueIds.filter((id) => this.states.byId.get(id)?.mayHaveLanes === true);
     const startedAtMs = performance.now();
     const [{ dueIds, unreadIds }, parkedIds] = await this.database.read((sql) =>
       Promise.all([findQueuesWithDue(sql, otherIds, aheadMs), findQueuesWithLanes(sql, limitedIds)]),

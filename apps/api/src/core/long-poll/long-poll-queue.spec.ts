@@ -12,7 +12,7 @@ const record = {
   name: 'orders',
   configuration: queueConfiguration.parse({}),
   isPaused: false,
-  hasHadLimits: false,
+  mayHaveLanes: false,
   pauseReason: null,
   pausedAtMs: null,
   version: 1,

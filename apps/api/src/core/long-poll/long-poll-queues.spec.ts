@@ -18,7 +18,7 @@ const waitForTask = async (dueInMs: number) => {
   const read = async () => {
     polls.push(Date.now());
     const waitMs = Math.max(0, dueInMs - Date.now());
-    return new Map([[queue.id, { revision: queue.version, isPaused: false, hasHadLimits: false, waitMs }]]);
+    return new Map([[queue.id, { revision: queue.version, isPaused: false, mayHaveLanes: false, waitMs }]]);
   };
   const claim = async () => {
     claims.push(Date.now());

@@ -2,7 +2,7 @@
 import { comparePositions, maxNotes, splitRank, type WantedTask } from '@spool/thread-engine';
 import { firstPosition } from '../../store/claim/ready-index.js';
 import type { FoundEntry, ReadyFilter } from '../../store/claim/ready-ranges.js';
-import { findParked, lanesPerPage, walkLanes } from '../claim/open-lanes.js';
+import { findParked } from '../claim/open-lanes.js';
 import { admit, type QueueRoom } from '../claim/rooms.js';
 
 /** More tasks are checked than can get a note, because a note that has ended makes room for another. */
@@ -10,8 +10,8 @@ const maxTasks = 5 * maxNotes.ofTypes;
 const pages = { most: 10, firstEntries: maxNotes.ofTypes, laterEntries: 500, refusedKeys: 1_000 } as const;
 
 /**
- * Returns the tasks in queue order. A shallow search reads only the first tasks of the main lane, where urgent tasks
- * arrive. A deep search also skips the keys that have no room, and reads the lanes of parked tasks.
+ * Returns the tasks in queue order. A shallow search reads only the first tasks of the main lane and the first lanes,
+ * where urgent tasks arrive. A deep search also skips the keys that have no room.
  */
 export const findWanted = async (
   queueRoom: QueueRoom,
@@ -20,7 +20,7 @@ export const findWanted = async (
 ): Promise<WantedTask[]> => {
   const found = await Promise.all([
     findInMainLane(queueRoom, filter, isDeep ? pages.most : 1),
-    isDeep ? findInLanes(queueRoom, filter) : [],
+    findInLanes(queueRoom, filter, isDeep),
   ]);
   const first = found.flat().sort(comparePositions).slice(0, maxTasks);
   return first.map(({ limitKey, rank }) => ({ limitKey, priority: splitRank(rank).priority }));
@@ -49,21 +49,23 @@ const findInMainLane = async (
   return unpaused();
 };
 
-const findInLanes = async (queueRoom: QueueRoom, filter: ReadyFilter): Promise<FoundEntry[]> => {
+/** Reads the lanes with the earliest positions. Behind many of those, a deep search looks up the lanes of its types. */
+const findInLanes = async (
+  queueRoom: QueueRoom,
+  filter: ReadyFilter,
+  isDeep: boolean,
+): Promise<FoundEntry[]> => {
   const { reader, queue, room } = queueRoom;
-  const step = { queueId: queue.id, after: firstPosition, entries: lanesPerPage.first };
-  const found: FoundEntry[] = [];
-  for await (const lanes of walkLanes(queueRoom, await reader.findLanes(step), {
-    step,
-    types: filter.types,
-    portion: maxNotes.ofTypes,
-    maxPages: 2,
-    countFound: () => found.length,
-    isWanted: (key) => !room.isKeyPaused(key),
-  })) {
-    const reads = lanes.map(({ limitKey }) => ({ limitKey, depth: 1 }));
-    found.push(...(await findParked(queueRoom, reads, filter)));
-    if (found.length >= maxTasks) break;
-  }
-  return found;
+  const earliest = await reader.findEarliestLanes(queue.id, isDeep ? maxTasks : maxNotes.ofTypes);
+  const hasMore = isDeep && earliest.length === maxTasks;
+  const ofTypes =
+    hasMore && filter.types ? await reader.findParkedKeys(queue.id, filter.types, 'complete') : [];
+  const keys = new Set([...earliest.map(({ limitKey }) => limitKey), ...(ofTypes ?? []).slice(0, maxTasks)]);
+  const lanes = Array.from(keys, (limitKey) => ({ limitKey }));
+  await admit(queueRoom, lanes);
+  return await findParked(
+    queueRoom,
+    lanes.filter(({ limitKey }) => !room.isKeyPaused(limitKey)),
+    filter,
+  );
 };

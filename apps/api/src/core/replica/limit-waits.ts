@@ -20,7 +20,7 @@ export class LimitWaits {
   /** At most `maxWaiting` transactions may wait at once. This protects the pool until a frozen replica is detected. */
   constructor(private readonly maxWaiting = Infinity) {}
 
-  /** Whether a frozen replica may be holding the locks on this queue's limits or lanes. */
+  /** Whether a frozen replica may be holding the locks on this queue's limits. */
   mayBeFrozen(queueId: number): boolean {
     return (
       this.cautiousUntilMs > 0 && !this.movingIds.has(queueId) && performance.now() < this.cautiousUntilMs

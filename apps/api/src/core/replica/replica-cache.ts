@@ -3,7 +3,7 @@ import { Bookmarks } from '../../store/bookmarks/bookmarks.js';
 import type { OverrideNow } from '../../store/queues/overrides.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { TaskLocation } from '../../store/tasks/tasks.js';
-import { LongBacklogs } from './long-backlogs.js';
+import { RingStates } from './ring-states.js';
 import { Marks } from '../../shared/marks.js';
 
 const maxQueues = 10_000;
@@ -34,7 +34,16 @@ export interface PausedKeys {
  * retried if an entry was stale.
  */
 export class ReplicaCache {
-  readonly longBacklogs = new LongBacklogs();
+  readonly rings = new RingStates();
+  /** The queues whose main lanes may have tasks for the job `park-backlogs`, which sets `onBacklog`. */
+  readonly backlogIds = new Set<number>();
+  onBacklog: (() => void) | undefined;
+  /** The queues in which claims do not search behind a long run of keyed tasks at present (`claim/main-front.ts`). */
+  readonly restingSearches = new Marks();
+  /** The ids of the queues whose lanes this replica does not write at present, because one may be locked for long. */
+  readonly lockedLanes = new Marks();
+  /** The lanes whose positions this replica has lately raised, by queue id and limit key. */
+  readonly raisedLanes = new Marks();
   /** The queues in which an early claim has lately found stored ready tasks. */
   readonly withReadyTasks = new Marks();
   /** The queues in which this replica has written a note for callers without types (L9). */
@@ -53,6 +62,12 @@ export class ReplicaCache {
     const maps: Map<unknown, Noted>[] = [this.queuesById, this.queuesByName, this.locations, this.pausedKeys];
     for (const map of maps)
       for (const [key, { notedAtMs }] of map) if (nowMs - notedAtMs > keptMs) map.delete(key);
+  }
+
+  noteBacklog(queueId: number): void {
+    if (this.backlogIds.has(queueId)) return;
+    this.backlogIds.add(queueId);
+    this.onBacklog?.();
   }
 
   noteQueue(queue: QueueRecord): void {

@@ -313,7 +313,7 @@ const moveTasks = async (
     }
     const eligibleAtMs = decideEligibleAtMs(target.configuration.ordering, task.eligibleAtMs, nowMs);
     ready.add(target.id, task.type, rankOf(task.priority, eligibleAtMs));
-    if (queue.hasHadLimits && task.limitKey !== null) lanes.add(queue.id, task.limitKey);
+    if (queue.mayHaveLanes && task.limitKey !== null) lanes.closeIfEmpty(queue.id, task.limitKey);
     return { id: task.id, queueId: target.id, eligibleAtMs };
   });
   updateQueuesOfTasks(sql, rows);

@@ -179,7 +179,7 @@ const store = async (
   await markChanged(sql, 'queues', [queueId]);
   const mayStartEarlier =
     after.limits !== before.limits || (after.pause?.untilMs ?? 0) < (before.pause?.untilMs ?? 0);
-  if (mayStartEarlier) await endWaitOfLane(sql, queueId, limitKey);
+  if (mayStartEarlier) endWaitOfLane(sql, queueId, limitKey);
 };
 
 const termsOf = (

@@ -80,7 +80,7 @@ const queuesOf = (targets: Readonly<Record<string, string | null>>): QueueRecord
     name,
     configuration: configurationFor(target),
     isPaused: false,
-    hasHadLimits: false,
+    mayHaveLanes: false,
     pauseReason: null,
     pausedAtMs: null,
     version: 1,

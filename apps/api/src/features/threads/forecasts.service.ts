@@ -2,35 +2,21 @@ import { Injectable } from '@nestjs/common';
 import {
   type Forecast,
   type ForecastRequest,
-  type LaterTask,
   limits,
   type NextTasks,
   type ThreadForecast,
 } from '@spool/contracts';
-import {
-  compareFirstRuns,
-  compareMembers,
-  comparePositions,
-  forecastThread,
-  inheritedPriority,
-  phaseOf,
-  type Proposal,
-  rankOf,
-  type ReadyPosition,
-} from '@spool/thread-engine';
-import { findFirstLanes, findParked, type LaneRead, openLanes } from '../../core/claim/open-lanes.js';
-import { admit, type QueueRoom, readRoom } from '../../core/claim/rooms.js';
-import { refusalByLimits } from '../../core/limit-causes.js';
+import { compareFirstRuns, forecastThread, inheritedPriority, type Proposal } from '@spool/thread-engine';
 import { predictSideEffects } from '../../core/change/side-effects.js';
+import type { ReplicaCache } from '../../core/replica/replica-cache.js';
+import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
 import { SpoolError, threadNotFound } from '../../shared/spool-error.js';
-import { isoTime, isoTimeOrNull } from '../../shared/time.js';
+import { isoTime } from '../../shared/time.js';
 import { selectDeadTasks } from '../../store/dead-tasks/dead-task-search.js';
-import { ReadyReader } from '../../store/claim/ready-reader.js';
 import {
   findVisibleQueue,
   type QueueRecord,
@@ -40,7 +26,6 @@ import {
   visibleQueueIds,
 } from '../../store/queues/queues.js';
 import { threadKeysOf } from '../../store/threads/thread-scopes.js';
-import { findNotReady, findReady, firstPosition } from '../../store/claim/ready-index.js';
 import { readClock } from '../../store/sql/clock.js';
 import { searchTasks } from '../../store/search/task-search.js';
 import {
@@ -53,7 +38,7 @@ import { type HoldRecord, readHolds } from '../../store/threads/thread-holds.js'
 import { readFirstTokens } from '../../store/dead-tasks/first-runs.js';
 import { hasMemberIn } from '../../store/threads/thread-views.js';
 import { readThreads, threadKeyOf, type ThreadRecord } from '../../store/threads/threads.js';
-import { findFirstUnsuspected, findSkippedSuspects } from '../../store/monitoring/waiting-suspects.js';
+import { playDequeue, readNextTasks } from './next-tasks.js';
 
 const most = limits.lookAheadTasks;
 
@@ -62,12 +47,14 @@ const most = limits.lookAheadTasks;
  */
 @Injectable()
 export class ForecastsService {
+  constructor(private readonly transactions: TaskTransactions) {}
+
   /**
    * Returns the tasks that a queue would hand out next, and the first tasks that must wait. Throws `queue_not_found`.
    */
   next(queueName: string, limit: number, caller: Caller, reads: Reads): Promise<NextTasks> {
     return reads.readSnapshot(async (sql) =>
-      readNextTasks(sql, await findVisibleQueue(sql, caller, queueName), limit),
+      readNextTasks(sql, this.transactions.cache, await findVisibleQueue(sql, caller, queueName), limit),
     );
   }
 
@@ -84,8 +71,8 @@ export class ForecastsService {
         complete,
         threads: copies.map((copy) => playThread(copy, proposalOf(request, copy), nowMs, caller)),
         queues: [
-          ...(await playLimits(sql, request, caller)),
-          ...(await playPriority(sql, request, tasks, copies)),
+          ...(await playLimits(sql, this.transactions.cache, request, caller)),
+          ...(await playPriority(sql, this.transactions.cache, request, tasks, copies)),
         ],
         sideEffects: await sideEffectsOf(sql, request, tasks, caller),
       };
@@ -316,31 +303,32 @@ const playThread = (
 
 const compareDequeues = async (
   sql: Sql,
+  cache: ReplicaCache,
   before: QueueRecord,
   after: QueueRecord,
   changed: readonly TaskRecord[],
 ) => ({
   queue: before.name,
-  before: idsOf((await playDequeue(sql, before, most)).allowed),
-  after: idsOf((await playDequeue(sql, after, most, changed)).allowed),
+  before: idsOf((await playDequeue(sql, cache, before, most)).allowed),
+  after: idsOf((await playDequeue(sql, cache, after, most, changed)).allowed),
 });
 
 const playLimits = async (
   sql: Sql,
+  cache: ReplicaCache,
   request: ForecastRequest,
   caller: Caller,
 ): Promise<Forecast['queues']> => {
   if (request.action !== 'limits') return [];
   const queue = await findVisibleQueue(sql, caller, request.queue ?? '');
   const configuration = { ...queue.configuration, limits: request.limits ?? {} };
-  return [
-    await compareDequeues(sql, queue, Object.assign({}, queue, { configuration, hasHadLimits: true }), []),
-  ];
+  return [await compareDequeues(sql, cache, queue, Object.assign({}, queue, { configuration }), [])];
 };
 
 /** Predicts how a new priority reorders the ready tasks, including the heads that inherit it (R20, R21). */
 const playPriority = async (
   sql: Sql,
+  cache: ReplicaCache,
   { action, priority }: ForecastRequest,
   tasks: readonly TaskRecord[],
   copies: readonly CopiedThread[],
@@ -362,127 +350,11 @@ const playPriority = async (
         queue.configuration.inheritPriority && threadKey !== null ? (threads.get(threadKey) ?? []) : [];
       return compareDequeues(
         sql,
+        cache,
         queue,
         queue,
         ready.map((task) => ({ ...task, readyPriority: inheritedPriority(task, lenders(task)) })),
       );
     }),
   );
-};
-
-/** The first ready tasks of a queue in order: those that a dequeue would get now, and those that it would not. */
-interface ReadyLine {
-  readonly allowed: readonly TaskRecord[];
-  readonly refused: readonly LaterTask[];
-}
-
-/**
- * How many extra ready tasks to read in a queue with limits. The first tasks may belong to keys that are at their
- * limit, if no claim has moved those tasks aside (parked them) yet.
- */
-const unparkedTasks = 1_000;
-
-const positionOf = ({ id, readyPriority, eligibleAtMs }: TaskRecord): ReadyPosition => ({
-  id,
-  rank: rankOf(readyPriority, eligibleAtMs ?? 0),
-});
-
-type WhyLater = Pick<LaterTask, 'reason' | 'at' | 'suspect' | 'override'>;
-
-const toLaterResponse = (task: TaskRecord, why: WhyLater): LaterTask => ({
-  ...toTaskSummaryResponse(task),
-  ...why,
-});
-
-/**
- * Simulates a dequeue of `max` tasks without taking locks (R14, R20, R33, L1 to L3). The tasks in `changed` replace
- * their stored versions, to model a proposed change.
- */
-const playDequeue = async (
-  sql: Sql,
-  queue: QueueRecord,
-  max: number,
-  changed: readonly TaskRecord[] = [],
-): Promise<ReadyLine> => {
-  const room = await readRoom(sql, queue);
-  const queueRoom = { reader: new ReadyReader(sql), queue, room };
-  const stored = await selectLiveTasks(
-    sql,
-    await findFirstReady(sql, queueRoom, max + limits.lookAheadTasks),
-  );
-  const ready = [...new Map([...stored, ...changed].map((task) => [task.id, task])).values()].sort(
-    (left, right) => comparePositions(positionOf(left), positionOf(right)),
-  );
-  const skipped = await findSkippedSuspects(sql, queue.id, idsOf(ready));
-  const offered = queue.isPaused ? [] : ready.filter(({ id }) => !skipped.has(id));
-  const allowed = (await admit(queueRoom, offered)).slice(0, room.ofQueue);
-  const whyNot = (task: TaskRecord): WhyLater => {
-    if (queue.isPaused) return { reason: 'queue_paused', at: null };
-    if (skipped.has(task.id)) return { reason: 'in_progress_limit', at: null, suspect: true };
-    return refusalByLimits(room, task, allowed);
-  };
-  const refused = ready.filter((task) => !allowed.includes(task)).slice(0, limits.lookAheadTasks);
-  return {
-    allowed: allowed.slice(0, max),
-    refused: refused.map((task) => toLaterResponse(task, whyNot(task))),
-  };
-};
-
-/**
- * Returns the ids of a queue's first ready tasks. In a queue with limits, claims move the tasks of a blocked limit key
- * from the main lane into a lane for that key (ADR 37). So this reads the main lane, the earliest key lanes whether
- * blocked or not, and the lanes of keys that may start a task now.
- */
-const findFirstReady = async (sql: Sql, queueRoom: QueueRoom, count: number): Promise<string[]> => {
-  const { reader, queue, room } = queueRoom;
-  const step = { queueId: queue.id, after: firstPosition, entries: count };
-  const behindSuspects = await findFirstUnsuspected(sql, queue.id, count);
-  if (!queue.hasHadLimits) return idsOf([...(await findReady(sql, step)), ...behindSuspects]);
-  const open = [];
-  const [firstLanes, unwaiting] = await Promise.all([
-    reader.findLanes(step),
-    findFirstLanes(queueRoom, count),
-  ]);
-  for await (const lanes of openLanes(queueRoom, unwaiting, count)) if (open.push(...lanes) >= count) break;
-  const firstOf = async (lanes: readonly LaneRead[]) =>
-    (await findParked(queueRoom, lanes)).sort(comparePositions).slice(0, count);
-  const found = await Promise.all([
-    findReady(sql, { ...step, entries: count + unparkedTasks }),
-    firstOf(open.map(({ limitKey }) => ({ limitKey, depth: Math.min(count, room.ofKey(limitKey)) }))),
-    firstOf(firstLanes.map(({ limitKey }, place) => ({ limitKey, depth: count - place }))),
-  ]);
-  return idsOf([...found.flat(), ...behindSuspects]);
-};
-
-/**
- * Returns the tasks that a queue would hand out next (`items`), and the first tasks that must wait (`later`). `later`
- * starts with the ready tasks that are held back, followed by the tasks that are not ready, by scheduled time.
- */
-const readNextTasks = async (sql: Sql, queue: QueueRecord, max: number): Promise<NextTasks> => {
-  // Tasks that are not ready are read first, so a task that becomes due meanwhile is found twice instead of being
-  // missed.
-  const notReady = await selectLiveTasks(sql, await findNotReady(sql, queue.id, limits.lookAheadTasks));
-  const { allowed, refused } = await playDequeue(sql, queue, max);
-  const readyIds = new Set(idsOf([...allowed, ...refused]));
-  const others = notReady
-    .filter(({ id }) => !readyIds.has(id))
-    .sort(compareMembers)
-    .slice(0, limits.lookAheadTasks - refused.length);
-  const holds = await readHolds(
-    sql,
-    others.flatMap(({ threadKey }) => threadKey ?? []),
-  );
-  const whyNot = ({ threadKey, eligibleAtMs, attempt }: TaskRecord): Pick<LaterTask, 'reason' | 'at'> => {
-    const hold = holds.get(threadKey ?? '');
-    if (hold !== undefined) return { reason: 'thread_held', at: isoTimeOrNull(hold.untilMs) };
-    // `nowMs: -Infinity` keeps the task from counting as ready. It was not ready when it was read, but may have become
-    // due since.
-    const phase = phaseOf({ isQueuePaused: false, eligibleAtMs, attempt, nowMs: -Infinity });
-    if (phase === 'waiting') return { reason: 'behind_in_thread', at: null };
-    return { reason: phase === 'backoff' ? 'backoff' : 'not_due', at: isoTimeOrNull(eligibleAtMs) };
-  };
-  return {
-    items: allowed.map(toTaskSummaryResponse),
-    later: [...refused, ...others.map((task) => toLaterResponse(task, whyNot(task)))],
-  };
 };

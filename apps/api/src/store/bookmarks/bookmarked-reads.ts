@@ -14,6 +14,7 @@ import {
   inMainLane,
   isAtBookmark,
   isDueSoon,
+  lanesColumn,
   ofPriority,
   positionColumns,
   type PositionRow,
@@ -38,7 +39,7 @@ const selectWaitAtBookmark = `
   SELECT q.id AS queue_id, TIMESTAMPDIFF(MICROSECOND, NOW(3), (
     SELECT ready_at FROM tasks FORCE INDEX (tasks_ready)
     WHERE queue_id = ? AND ${inMainLane} AND ${isDueSoon} AND ${isAtBookmark}
-    ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits, q.paused, ${revisionColumn}
+    ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, ${lanesColumn}, q.paused, ${revisionColumn}
   FROM queues q WHERE q.id = ?`;
 
 /** No queue has this id, so its range lies at the end of the index, where no deleted entries follow. */

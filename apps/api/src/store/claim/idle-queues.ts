@@ -48,7 +48,7 @@ export const readQueueStates = async (sql: Sql): Promise<QueueStates> => {
     byId: new Map(
       rows.map((row) => [
         row.id,
-        { revision: Number(row.revision), isPaused: row.paused === 1, hasHadLimits: row.had_limits === 1 },
+        { revision: Number(row.revision), isPaused: row.paused === 1, mayHaveLanes: row.had_limits === 1 },
       ]),
     ),
   };

@@ -13,6 +13,8 @@ const lockQueueBuckets = (count: number): string => `
   VALUES ${Array<string>(count).fill("(?, '', 0, NOW(3))").join(', ')} ON DUPLICATE KEY UPDATE claims = claims + 1`;
 const selectBuckets =
   "SELECT /* any order */ queue_id, claims AS turns FROM rate_buckets FORCE INDEX (PRIMARY) WHERE queue_id IN (?) AND limit_key = ''";
+const shareQueueBucket =
+  "SELECT claims FROM rate_buckets WHERE queue_id = ? AND limit_key = '' LOCK IN SHARE MODE";
 const selectBreakers =
   'SELECT /* any order */ queue_id, turns FROM breakers FORCE INDEX (PRIMARY) WHERE queue_id IN (?)';
 
@@ -35,6 +37,12 @@ export const lockLimits = (sql: Sql, queues: readonly QueueRecord[]): void => {
   const ids = sortedIds(queues.filter(hasBucketRow));
   if (ids.length > 0) sql.defer(lockQueueBuckets(ids.length), ids);
 };
+
+/** Takes the lock of the limits in a queue that has none, so that claims can wait until its tasks are parked. */
+export const lockForParking = (sql: Sql, queueId: number): void => sql.defer(lockQueueBuckets(1), [queueId]);
+
+/** Makes the next statement wait for the holder of {@link lockForParking}. */
+export const awaitParking = (sql: Sql, queueId: number): void => sql.defer(shareQueueBucket, [queueId]);
 
 interface TurnsRow {
   queue_id: number;

@@ -55,10 +55,9 @@ export class QueueRecord {
   /** The `deadMs` beyond which `keepDead` keeps dead tasks. Null without `keepDead`. */
   @SafeBigintColumn('keeps_dead_beyond_ms') declare readonly keepsDeadBeyondMs: number | null;
   /**
-   * Whether the queue has ever had limits or overrides. If so, it may have parked tasks, even after the limits have
-   * been removed.
+   * Whether the queue has ever had a task with a limit key, limits or overrides. Only then can it have parked tasks.
    */
-  @FlagColumn('had_limits') declare readonly hasHadLimits: boolean;
+  @FlagColumn('had_limits') declare readonly mayHaveLanes: boolean;
   @NumberedColumn('overridden', overriddenNumbers) declare readonly overridden: Overridden;
   @Column('int', { name: 'overrides_version' }) declare readonly overridesVersion: number;
   @FlagColumn('paused') declare readonly isPaused: boolean;
@@ -87,6 +86,8 @@ const selectByIds = `SELECT ${queueRows.select('q')} FROM queues q WHERE q.id IN
 const selectByIdsWithClock = `SELECT ${queueRows.select('q')}, NOW(3) AS now FROM queues q WHERE q.id IN (?)`;
 const lockByIdsShared = `
   SELECT /* any order */ ${queueRows.select('q')} FROM queues q FORCE INDEX (PRIMARY) WHERE q.id IN (?) LOCK IN SHARE MODE`;
+const markLanes =
+  'UPDATE queues SET had_limits = 1, overrides_version = overrides_version + 1 WHERE id = ? AND had_limits = 0';
 const selectAnyLiveTask = 'SELECT 1 FROM tasks WHERE queue_id = ? LIMIT 1';
 const selectAnyDeadTask = 'SELECT 1 FROM dead_tasks WHERE queue_id = ? LIMIT 1';
 
@@ -130,6 +131,12 @@ export const readQueues = async (sql: Sql, ids: Iterable<number>): Promise<Map<n
   if (wanted.length === 0) return new Map();
   const rows = await sql.rows<Record<string, unknown>>(selectByIds, [wanted]);
   return new Map(rows.map(queueRows.entityOf).map((queue) => [queue.id, queue]));
+};
+
+/** Sets `mayHaveLanes`, and returns the queue. The new revision tells every replica to read the queue again. */
+export const allowLanes = async (sql: Sql, id: number): Promise<QueueRecord[]> => {
+  sql.defer(markLanes, [id]);
+  return [...(await readQueues(sql, [id])).values()];
 };
 
 /** Reads queues and the database's time in one statement. Call this after the transaction has taken its locks. */
@@ -185,7 +192,7 @@ export const createQueue = async (
     name,
     configuration,
     keepsDeadBeyondMs: keptBeyondMsOf(configuration),
-    hasHadLimits: hasLimits(configuration),
+    mayHaveLanes: hasLimits(configuration),
     ...times,
   });
 };
@@ -197,14 +204,14 @@ export const storeConfiguration = async (
   configuration: QueueConfiguration,
 ): Promise<void> => {
   const version = () => 'version + 1';
-  const hasHadLimits = queue.hasHadLimits || hasLimits(configuration);
+  const mayHaveLanes = queue.mayHaveLanes || hasLimits(configuration);
   await manager.update(
     QueueRecord,
     { id: queue.id },
     {
       configuration,
       keepsDeadBeyondMs: keptBeyondMsOf(configuration),
-      hasHadLimits,
+      mayHaveLanes,
       version,
       updatedAtMs: databaseTime,
     },

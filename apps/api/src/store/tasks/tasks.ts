@@ -71,6 +71,8 @@ export interface TaskUpdate {
   readonly scheduledAtMs: number;
   readonly attempt: number;
   readonly eligibleAtMs: number | null;
+  /** Whether the task goes into the lane of its limit key (see `claim/lanes.ts`). */
+  readonly isParked?: boolean;
 }
 
 /** The columns that live, dead and finished tasks have in common. */
@@ -105,10 +107,10 @@ const selectOwnBackoff = 'SELECT backoff FROM tasks WHERE id = ?';
 const selectLocations = `SELECT /* any order */ t.id, t.queue_id, t.thread_key ${byId}`;
 const lockTasksById = `SELECT /* any order */ ${liveColumns} ${byId} FOR UPDATE`;
 const updateTasksById = `
-  UPDATE /* any order */ ${rowTable({ id: 'BIGINT', scheduled: 'DATETIME(3)', attempt: 'INT', ready: 'DATETIME(3)' })} j
+  UPDATE /* any order */ ${rowTable({ id: 'BIGINT', scheduled: 'DATETIME(3)', attempt: 'INT', ready: 'DATETIME(3)', parked: 'INT' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
   SET t.scheduled_at = j.scheduled, t.attempt = j.attempt, t.ready_at = j.ready, t.ready_priority = t.priority,
-    t.lane = ''`;
+    t.lane = IF(j.parked, t.limit_key, '')`;
 const updatePrioritiesById = `
   UPDATE ${rowTable({ id: 'BIGINT', own: 'INT', ready: 'INT' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
@@ -184,6 +186,7 @@ export const updateTasks = (sql: Sql, updates: readonly TaskUpdate[]): void => {
       scheduled: sqlTime(update.scheduledAtMs),
       attempt: update.attempt,
       ready: sqlTimeOrNull(update.eligibleAtMs),
+      parked: update.isParked === true ? 1 : undefined,
     }));
   sql.defer(updateTasksById, [JSON.stringify(rows)]);
 };

@@ -5,7 +5,7 @@ import { HexBytes } from '../../database/statement-text.js';
 import { indexBy } from '../../shared/collections.js';
 import { sqlTimeOrNull } from '../../shared/time.js';
 import { readClock } from '../sql/clock.js';
-import { hexOrNull, msOrNull } from '../sql/column-values.js';
+import { hexOrNull, msOrNull, textOrNull } from '../sql/column-values.js';
 import { deletionByKey } from '../sql/deletions.js';
 import { insertedAt } from '../sql/generated-ids.js';
 import { idValues, keyValues, rowTable } from '../sql/key-lists.js';
@@ -96,7 +96,7 @@ const fromThreads = `
 const byKeys = `${fromThreads} WHERE t.thread_key IN (?)`;
 const lockThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys} FOR UPDATE`;
 const selectThreadsWithCurrent = `
-  SELECT /* any order */ ${columns}, m.id AS member_id, m.scheduled_at, m.queue_id, m.attempt, m.priority, m.expiry,
+  SELECT /* any order */ ${columns}, m.id AS member_id, m.scheduled_at, m.queue_id, m.attempt, m.priority, m.limit_key, m.expiry,
     NOW(3) AS now
   ${fromThreads} LEFT JOIN tasks m FORCE INDEX (PRIMARY) ON m.id = t.front_task_id
   WHERE t.thread_key IN (?)`;
@@ -195,6 +195,7 @@ const currentMemberOf = (row: CurrentMemberRow): CurrentMember | null => {
         queueId,
         attempt,
         priority,
+        limitKey: textOrNull(row.limit_key),
         expiresAtMs: msOrNull(row.expiry),
       };
 };
@@ -242,6 +243,7 @@ export interface ThreadMember extends Member {
   readonly queueId: number;
   readonly attempt: number;
   readonly priority: number;
+  readonly limitKey: string | null;
   readonly expiresAtMs: number | null;
   readonly threadKey: string;
 }
@@ -256,13 +258,14 @@ export interface MemberRow {
   queue_id: number;
   attempt: number;
   priority: number;
+  limit_key: Buffer | null;
   expiry: Date | null;
   /** Null only if the data is inconsistent: a thread's row points to a task that has no thread. */
   thread_key: Buffer | null;
 }
 
 export const memberColumns =
-  't.id, t.scheduled_at, t.queue_id, t.attempt, t.priority, t.expiry, t.thread_key';
+  't.id, t.scheduled_at, t.queue_id, t.attempt, t.priority, t.limit_key, t.expiry, t.thread_key';
 const selectMembers = `SELECT /* any order */ ${memberColumns} FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)`;
 export const memberOf = (row: MemberRow): ThreadMember => ({
   id: row.id,
@@ -270,6 +273,7 @@ export const memberOf = (row: MemberRow): ThreadMember => ({
   queueId: row.queue_id,
   attempt: row.attempt,
   priority: row.priority,
+  limitKey: textOrNull(row.limit_key),
   expiresAtMs: msOrNull(row.expiry),
   threadKey: hexOrNull(row.thread_key) ?? '',
 });
@@ -313,16 +317,18 @@ export const readMemberPriorities = async (
 export interface MemberPromotion {
   readonly memberId: string;
   readonly eligibleAtMs: number;
+  /** Whether the member goes into the lane of its limit key (see `claim/lanes.ts`). */
+  readonly isParked: boolean;
   /** The thread's size. */
   readonly size: number;
   readonly line?: LineStart | undefined;
 }
 
 const promoteById = `
-  UPDATE /* any order */ ${rowTable({ id: 'BIGINT', ready: 'DATETIME(3)', size: 'INT', line: 'DATETIME(3)', seen: 'BIGINT' })} j
+  UPDATE /* any order */ ${rowTable({ id: 'BIGINT', ready: 'DATETIME(3)', size: 'INT', line: 'DATETIME(3)', seen: 'BIGINT', parked: 'INT' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
   STRAIGHT_JOIN threads h FORCE INDEX (PRIMARY) ON h.thread_key = t.thread_key
-  SET t.ready_at = j.ready, h.front_task_id = t.id, h.size = j.size,
+  SET t.ready_at = j.ready, t.lane = IF(j.parked, t.limit_key, ''), h.front_task_id = t.id, h.size = j.size,
     h.line_start = j.line, h.line_decisions = j.seen`;
 
 /** Makes each member eligible, and stores it as its thread's current member along with the thread's new size. */
@@ -330,8 +336,9 @@ export const promoteMembers = (sql: Sql, promotions: readonly MemberPromotion[])
   if (promotions.length === 0) return;
   const rows = promotions
     .toSorted((left, right) => compareTaskIds(left.memberId, right.memberId))
-    .map(({ memberId, eligibleAtMs, size, line }) => ({
+    .map(({ memberId, eligibleAtMs, isParked, size, line }) => ({
       id: memberId,
+      parked: isParked ? 1 : undefined,
       ready: sqlTimeOrNull(eligibleAtMs),
       size,
       line: line && sqlTimeOrNull(line.lineStartMs),

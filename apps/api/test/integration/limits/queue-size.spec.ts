@@ -50,7 +50,7 @@ describe('A queue with maxLive (L8)', () => {
 
   it('costs nothing to claims or to other queues', async () => {
     const [queue, other] = [await here.makeQueue({ limits: { maxLive: 1 } }), await here.makeQueue()];
-    expect(await spool.database.read((sql) => findQueue(sql, queue))).toMatchObject({ hasHadLimits: false });
+    expect(await spool.database.read((sql) => findQueue(sql, queue))).toMatchObject({ mayHaveLanes: false });
     const rows = jest.spyOn(PipelinedSession.prototype, 'rows');
     for (const name of [queue, other]) await send(name);
     expect(rows.mock.calls.filter(([text]) => text.includes('SUM(live) AS live FROM'))).toHaveLength(1);
