@@ -2,7 +2,7 @@
 import { afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import * as fc from 'fast-check';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
-import { countStatements, readRows } from '@spool/test-bed/support/database-faults.js';
+import { byHand, countStatements, readRows } from '@spool/test-bed/support/database-faults.js';
 import { expireLeases, until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { isOceanBase } from '@spool/test-bed/support/spool.js';
@@ -14,12 +14,10 @@ import {
   setUpReplicas,
   untilWaiting,
 } from '@spool/test-bed/support/task-calls.js';
-import { maxParkedBytes } from '../../../src/core/claim/parking.js';
 import { TypeFilter } from '../../../src/core/claim/type-filter.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
 import { Database } from '../../../src/database/database.js';
-import { ParkBacklogs } from '../../../src/features/leases/park-backlogs.job.js';
-import { parkTasks } from '../../../src/store/claim/lanes.js';
+import { maxParkedBytes, ParkBacklogs } from '../../../src/features/leases/park-backlogs.job.js';
 import { firstPosition } from '../../../src/store/claim/ready-index.js';
 import { selectRange } from '../../../src/store/claim/ready-ranges.js';
 import { ReadyReader } from '../../../src/store/claim/ready-reader.js';
@@ -51,14 +49,16 @@ const countParked = async (queue) => {
   return Number((await readRows(spool, select, [await idOf(queue)]))[0].tasks);
 };
 
-/** Parks every ready task of a queue, as if each key had been full. */
-const parkAll = async (queue) => {
-  const queueId = await idOf(queue);
-  await spool.application.app.get(TaskTransactions).run({ kind: 'other' }, async ({ sql, lanes }) => {
-    const tasks = await new ReadyReader(sql).search(await searchOf(queue, 100_000, {}));
-    for (const key of await parkTasks(sql, queueId, idsOf(tasks))) lanes.add(queueId, key);
-  });
+/** Leaves a queue's tasks as they are after a delay: due, and in the main lane. */
+const unpark = async (queue) => {
+  const id = await idOf(queue);
+  await byHand(spool, "UPDATE /* scan: a test */ tasks SET lane = '' WHERE queue_id = ?", [id]);
+  await byHand(spool, 'DELETE /* scan: a test */ FROM lanes WHERE queue_id = ?', [id]);
+  // The job's runs in these tests then serve only this queue.
+  spool.application.app.get(TaskTransactions).cache.backlogIds.clear();
 };
+
+const parkBatch = () => spool.application.app.get(ParkBacklogs).run();
 
 const searchOf = async (queue, entries, filter) => ({
   queueId: await idOf(queue),
@@ -109,6 +109,7 @@ describe('A search for ready tasks', () => {
     const queue = await here.makeQueue();
     await fill(queue, 2_000, () => ({ type: 'mail', limitKey: 'paused' }));
     const { id } = await here.enqueue(queue, { type: 'mail', limitKey: 'other' });
+    await unpark(queue);
     const request = await searchOf(queue, 1, {
       refusedKeys: ['paused'],
       skipsExpired: true,
@@ -199,7 +200,6 @@ describe('A backlog of another type', () => {
       ...(type && { type }),
       limitKey: `key-${index % count}-own`,
     }));
-    await parkAll(queue);
     const spy = jest.spyOn(ReadyReader.prototype, 'readRange');
     const tasks = await here.dequeue(queue, { types, max: count + 1 });
     const lanes = new Set(spy.mock.calls.map(([{ lane }]) => lane));
@@ -233,7 +233,7 @@ describe('A backlog of another type', () => {
   });
 });
 
-describe('A backlog of refused tasks', () => {
+describe('A backlog of refused tasks in the main lane', () => {
   it.each([
     [{}, undefined],
     [{ maxInProgress: 10 }, ['mail']],
@@ -242,31 +242,32 @@ describe('A backlog of refused tasks', () => {
     await fill(queue, 3_000, () => ({ type: 'mail', limitKey: 'paused' }));
     const others = idsOf(await here.enqueueBatch(queue, repeat(4, { type: 'mail', limitKey: 'other' })));
     await pause(queue, 'paused');
+    await unpark(queue);
 
     expect(idsOf(await here.dequeue(queue, { types, max: 2 }))).toEqual(others.slice(0, 2));
     expect(idsOf(await here.dequeue(queue, { types, max: 1 }))).toEqual(others.slice(2, 3));
-    expect(await countParked(queue)).toBeLessThan(600);
+    expect(await countParked(queue)).toBe(0);
 
     await until('a parked backlog', async () => {
-      await spool.application.app.get(ParkBacklogs).run();
-      return (await countParked(queue)) === 3_000;
+      await parkBatch();
+      return (await countParked(queue)) === 3_001;
     });
     expect(idsOf(await here.dequeue(queue, { types, max: 5 }))).toEqual(others.slice(3));
   });
 
-  it('with large payloads is parked in small transactions, by a claim and by the job', async () => {
+  it('with large payloads is parked in small transactions', async () => {
     const [queue, payload] = [await here.makeQueue(), 'x'.repeat(160_000)];
     for (let batch = 0; batch < 4; batch += 1)
       await here.enqueueBatch(queue, repeat(50, { limitKey: 'paused', payload }));
     const { id } = await here.enqueue(queue, { limitKey: 'other' });
     await pause(queue, 'paused');
-    spool.application.app.get(TaskTransactions).cache.longBacklogs.clear();
-    const perTransaction = Math.ceil(maxParkedBytes / payload.length);
+    await unpark(queue);
+    const perTransaction = Math.floor(maxParkedBytes / payload.length);
 
     expect(idsOf(await here.dequeue(queue, { max: 1 }))).toEqual([id]);
-    const counts = [await countParked(queue)];
-    for (let batch = 0; batch < 3; batch += 1) {
-      await spool.application.app.get(ParkBacklogs).run();
+    const counts = [];
+    for (let batch = 0; batch < 4; batch += 1) {
+      await parkBatch();
       counts.push(await countParked(queue));
     }
     expect(counts).toEqual([perTransaction, 2 * perTransaction, 3 * perTransaction, 200]);
@@ -279,6 +280,7 @@ describe('A backlog of refused tasks', () => {
       const ids = idsOf(await here.enqueueBatch(queue, repeat(count, { limitKey: 'resumed', priority: 1 })));
       const others = idsOf(await here.enqueueBatch(queue, repeat(3, { limitKey: 'other' })));
       for (const limitKey of ['resumed', 'still paused']) await pause(queue, limitKey);
+      await unpark(queue);
       for (const id of others.slice(0, 2))
         expect(idsOf(await elsewhere.dequeue(queue, { max: 1 }))).toEqual([id]);
 
@@ -288,23 +290,13 @@ describe('A backlog of refused tasks', () => {
     },
   );
 
-  it('is parked without the mixed backlog behind it', async () => {
-    const queue = await here.makeQueue();
-    await fill(queue, 1_500, () => ({ limitKey: 'busy' }));
-    await fill(queue, 4_000, (index) => ({ limitKey: `key-${index % 100}` }));
-    await here.putQueue(queue, { limits: { perKey: { maxInProgress: 1 } } });
-    await pause(queue, 'key-50');
-    expect(await here.dequeue(queue, { max: 5 })).toHaveLength(5);
-    for (let batch = 0; batch < 12; batch += 1) await spool.application.app.get(ParkBacklogs).run();
-    expect(await countParked(queue)).toBeGreaterThanOrEqual(1_499);
-    expect(await countParked(queue)).toBeLessThan(2_500);
-  });
-
   it('starts in its order when its key is resumed before it is parked', async () => {
     const queue = await here.makeQueue();
     const ids = idsOf(await here.enqueueBatch(queue, repeat(1_000, { limitKey: 'paused' })));
     await pause(queue, 'paused');
+    await unpark(queue);
     expect(await here.dequeue(queue)).toEqual([]);
+    await parkBatch();
     await here.call('POST', `/v1/queues/${queue}/overrides/resume`, { limitKey: 'paused' });
     const tasks = [
       ...(await here.dequeue(queue, { max: 300 })),
@@ -321,16 +313,18 @@ describe('A backlog of refused tasks', () => {
     await here.enqueueBatch(queue, repeat(1_000, { limitKey: 'paused', priority: 0 }));
     const { id } = await here.enqueue(queue, { limitKey: 'other', priority: 1 });
     await pause(queue, 'paused');
+    await unpark(queue);
     expect(idsOf(await here.dequeue(queue, { max: 1 }))).toEqual([id]);
     expect(idsOf(await here.dequeue(queue, { workerId: 'healthy', max: 5 }))).toEqual(suspects.slice(0, 1));
   });
 
-  it('of 20,000 full keys is parked by claims alone @nightly', async () => {
+  it('of 20,000 full keys is passed without the job @nightly', async () => {
     const queue = await here.makeQueue({ keepaliveTimeoutMs: hourMs });
     await fill(queue, 40_000, (index) => ({ limitKey: `key-${index % 20_000}` }));
     for (let left = 20_000; left > 0;) left -= (await here.dequeue(queue, { max: 500 })).length;
     await here.putQueue(queue, { limits: { perKey: { maxInProgress: 1 } } });
     const { id } = await here.enqueue(queue, { limitKey: 'free' });
+    await unpark(queue);
     expect(idsOf(await here.dequeue(queue))).toEqual([id]);
   }, 180_000);
 });

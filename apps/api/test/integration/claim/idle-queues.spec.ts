@@ -80,7 +80,7 @@ describe('The scan for idle queues', () => {
     await here.enqueue(paused);
     await here.pause(paused);
     const busy = await watch([later, paused, limited, ...(await makeQueues(10))]);
-    const looks = countStatements(spool.database, /AS wait_ms, q/);
+    const looks = countStatements(spool.database, /AS has_lanes, q/);
     const scans = countStatements(spool.database, /AS due_in/);
     expect([await busy(), await busy(), await busy(), scans()]).toEqual([[], [], [], 1]);
     expect([await busy(1), scans()]).toEqual([[], 2]);
@@ -104,7 +104,7 @@ describe('The scan for idle queues', () => {
     expect([await (await watch([before, behind]))(), overflows()]).toEqual([[behind], 0]);
     const busy = await watch([before, large, behind]);
     expect([await busy(), overflows()]).toEqual([[behind], 1]);
-    const looksIntoSeveral = countStatements(spool.database, /AS wait_ms, q[^]*UNION ALL/);
+    const looksIntoSeveral = countStatements(spool.database, /AS has_lanes, q[^]*UNION ALL/);
     await here.enqueueBatch(large, repeat(3, { limitKey: 'a' }));
     expect(await busy()).toEqual([large, behind]);
     await here.takeOne(large);
@@ -123,7 +123,7 @@ describe('The scan for idle queues', () => {
     for (const queue of [idle, flooded, idleBehind, behind])
       await here.enqueueBatch(queue, repeat(510, delayed));
     const busy = await watch([idle, flooded, idleBehind, behind]);
-    const looks = countStatements(spool.database, /AS wait_ms, q/);
+    const looks = countStatements(spool.database, /AS has_lanes, q/);
     await here.enqueue(behind, { priority: 9 });
     expect([await busy(), looks()]).toEqual([[behind], 0]);
     await here.enqueueBatch(flooded, repeat(100, {}));

@@ -72,7 +72,7 @@ describe('Keys that wait long for their rate', () => {
     timers.hold('nextPoll');
     const queue = await setUp(100);
     await here.enqueue(queue, { limitKey: 'new' });
-    const pages = countStatements(spool.database, /lanes_by_wait/);
+    const pages = countStatements(spool.database, /lanes_in_ring/);
     expect([(await here.takeOne(queue)).limitKey, pages()]).toEqual(['new', 1]);
     expect(await countRows(spool, `lanes WHERE ${ofQueue} AND wait_until_ms = 0`, [queue])).toBe(0);
   });
@@ -94,16 +94,6 @@ describe('Keys that wait long for their rate', () => {
     await here.takeOne(queue);
     expect((await elsewhere.takeOne(queue, { waitMs: 30_000 })).id).toBe(second.id);
   });
-
-  it('do not make a new key wait until all their tasks are parked', async () => {
-    const queue = await makeQueue({ perKey: { rate: perHour } });
-    const keys = repeat(1_000).map((_, index) => ({ limitKey: String(index) }));
-    for (let batch = 0; batch < 8; batch += 1) await here.enqueueBatch(queue, keys);
-    for (let taken = 0; taken < keys.length;) taken += (await here.dequeue(queue, { max: 100 })).length;
-    await here.enqueue(queue, { limitKey: 'new' });
-    expect((await here.takeOne(queue)).limitKey).toBe('new');
-    expect(await countRows(spool, `tasks WHERE ${ofQueue} AND lane <> ''`, [queue])).toBeLessThan(2_000);
-  });
 });
 
 it('An idle worker causes no claim while only other types are parked, and gets a task that is parked behind those', async () => {
@@ -115,7 +105,7 @@ it('An idle worker causes no claim while only other types are parked, and gets a
   const waiting = here.takeOne(queue, { waitMs: 30_000, types: ['mail'] });
   await untilWaiting(spool, queue, 1, ['mail']);
   const claims = countStatements(spool.database, /claims = claims/);
-  const looks = countStatements(spool.database, /lanes_by_wait/);
+  const looks = countStatements(spool.database, /lanes_in_ring/);
   await until('ten looks for tasks', () => looks() > 10);
   expect(claims()).toBe(0);
   startJob();

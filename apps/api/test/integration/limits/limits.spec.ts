@@ -59,20 +59,21 @@ describe('L3: the limits of keys', () => {
     );
     const held = await here.dequeue(queue, { max: 5 });
     expect(held.map(({ payload, limitKey }) => [payload, limitKey])).toEqual([
-      [0, 'a'],
-      [1, 'a'],
-      [4, 'A'],
       [5, undefined],
+      [0, 'a'],
+      [7, undefined],
+      [4, 'A'],
       [6, 'a '],
     ]);
-    await here.complete(held.slice(0, 1));
-    expect(await take(queue)).toEqual([2, 7]);
+    expect(await take(queue)).toEqual([1]);
+    await here.complete(held.slice(1, 2));
+    expect(await take(queue)).toEqual([2]);
     const { counts, oldestReadyAt } = await here.queue(queue);
     expect([counts.ready, oldestReadyAt]).toEqual([1, held[0]?.scheduledAt]);
     expect(await here.tasks({ queue, phase: 'ready', limitKey: 'a' })).toHaveLength(1);
   });
 
-  it('hand out what a sorted list does, of parked tasks and others', async () => {
+  it('hand out the most urgent tasks that have room, in order within each key', async () => {
     const task = fc.record({
       limitKey: fc.oneof(fc.constantFrom(null, 'a', 'b'), fc.nat(150).map(String)),
       priority: fc.constantFrom(0, 5, 9),
@@ -97,8 +98,15 @@ describe('L3: the limits of keys', () => {
         if (expected.length < request.max && (one.limitKey === undefined || used < 6)) expected.push(one);
       }
       const taken = await here.dequeue(queue, request);
-      expect(idsOf(taken)).toEqual(idsOf(expected));
-      waiting = waiting.filter((one) => !expected.includes(one));
+      expect(taken.map(({ priority }) => priority)).toEqual(expected.map(({ priority }) => priority));
+      for (const [index, { id, limitKey }] of taken.entries()) {
+        const used = [...held, ...taken.slice(0, index)].filter((one) => one.limitKey === limitKey).length;
+        const next = waiting.find(
+          (one) => one.limitKey === limitKey && (request.types?.includes(one.type) ?? true),
+        );
+        expect([id, limitKey === undefined || used < 6]).toEqual([next?.id, true]);
+        waiting = waiting.filter((one) => one !== next);
+      }
       held.push(...taken);
       if (held.length > 0) await here.complete(held.splice(0, Math.ceil(held.length / 2)));
     }
@@ -152,7 +160,7 @@ describe('L3: the limits of keys', () => {
     const kinds = await spool.application.app
       .get(TaskTransactions)
       .run({ kind: 'repair' }, async (transaction) => {
-        await transaction.sql.change('DELETE /* scan: a test */ FROM lanes WHERE id = ?', [id]);
+        await transaction.sql.change('DELETE /* scan: a test */ FROM lanes WHERE lane = ?', ['lost']);
         const { inconsistencies } = await findInconsistencies(
           transaction.sql,
           { walk: 'tasks', after: String(Number(id) - 1) },
@@ -412,7 +420,7 @@ it('a queue without limits finds fewer tasks than are wanted with one packet, an
   const queue = await makeQueue();
   await withoutJobs(spool.application, async () => {
     const packets = countStatements(spool.database, /, t\.payload FROM|leases_by_queue|INTO lanes/);
-    await here.enqueue(queue, { limitKey: 'a' });
+    await here.enqueue(queue);
     await here.complete(await here.dequeue(queue, { max: 10 }));
     expect(packets()).toBe(1);
   });

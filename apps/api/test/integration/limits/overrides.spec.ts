@@ -45,14 +45,15 @@ describe('L10: a paused key', () => {
     'keeps back its old and new tasks, in their order, with the limits %j',
     async (queueLimits) => {
       const queue = await makeQueue({ limits: queueLimits });
-      const [running, old] = await enqueueKeys(queue, ['a', 'a', 'b', 'A', 'a ', null]);
+      const [running, old] = await enqueueKeys(queue, ['a', 'a', 'b', 'A', 'a ']);
       const held = await here.takeOne(queue);
+      await here.enqueue(queue);
       const { version } = await here.queue(queue);
 
       await change(queue, 'pause');
       const [fresh] = await enqueueKeys(queue, ['a', 'c']);
 
-      expect(await takeKeys(queue)).toEqual(['b', 'A', 'a ', undefined, 'c']);
+      expect(await takeKeys(queue)).toEqual([undefined, 'b', 'A', 'a ', 'c']);
       expect(await here.complete([held])).toMatchObject([{ id: running.id, status: 'ok' }]);
       expect([await takeKeys(queue), (await here.queue(queue)).version]).toEqual([[], version]);
       await change(queue, 'resume');
@@ -152,7 +153,7 @@ describe('L11: the own limits of a key', () => {
     await enqueueKeys(queue, [...'aaaaabbbbbccccc'.split(''), 'd']);
     await change(queue, 'set-limits', { maxInProgress: 4 });
     await change(queue, 'set-limits', { limitKey: 'b', maxInProgress: 1 });
-    expect((await takeKeys(queue)).join('')).toBe('aaaabcc');
+    expect((await takeKeys(queue)).join('')).toBe('abcdaca');
   });
 
   it('work in a queue without limits, on all replicas, and stay through a pause and a PUT', async () => {

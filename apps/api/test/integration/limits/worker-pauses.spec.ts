@@ -120,8 +120,8 @@ describe('L12: a worker that pauses the key of its task', () => {
   });
 
   it('pauses nothing with a wrong token, a bad duration, or a task that it may not see', async () => {
-    const { queue, tasks } = await hold(['a', 'b', 'c', 'd', null]);
-    const [first, second, completed, released, withoutKey] = tasks;
+    const { queue, tasks } = await hold([null, 'a', 'b', 'c', 'd']);
+    const [withoutKey, first, second, completed, released] = tasks;
     await here.complete([completed]);
     await here.release([released]);
     const stranger = await callerForQueues(spool, ['another'], ['work']);

@@ -1,0 +1,179 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { afterEach, describe, expect, it } from '@jest/globals';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { byHand, countRows, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { stopJobs, withoutJobs } from '@spool/test-bed/support/jobs.js';
+import { idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
+import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
+import { ParkBacklogs } from '../../../src/features/leases/park-backlogs.job.js';
+
+const { spool, here, elsewhere } = setUpReplicas();
+afterEach(() => expectConsistent(spool));
+
+const ofQueue = 'queue_id = (SELECT id FROM queues WHERE name = ?)';
+const keysOf = (tasks) => tasks.map(({ limitKey }) => limitKey ?? '-').join('');
+const tasksOf = (keys, more = {}) =>
+  keys.split('').map((key) => ({ limitKey: key === '-' ? null : key, ...more }));
+const take = async (queue, max, more = {}) => keysOf(await here.dequeue(queue, { max, ...more }));
+const countParked = (queue) => countRows(spool, `tasks WHERE ${ofQueue} AND lane <> ''`, [queue]);
+const countLanes = (queue) => countRows(spool, `lanes WHERE ${ofQueue}`, [queue]);
+
+/** Leaves a queue as a release that parked only refused tasks has stored it. */
+const asStored = async (queue) => {
+  await byHand(spool, `UPDATE /* scan: a test */ tasks SET lane = '' WHERE ${ofQueue}`, [queue]);
+  await byHand(spool, `DELETE /* scan: a test */ FROM lanes WHERE ${ofQueue}`, [queue]);
+  await byHand(spool, 'UPDATE queues SET had_limits = 0, version = version + 1 WHERE name = ?', [queue]);
+};
+
+describe('R20: limit keys take turns', () => {
+  it.each([[[1]], [[2, 5]], [[100]]])('in the same order with dequeues of %j tasks', async (sizes) => {
+    const queue = await here.makeQueue();
+    await here.enqueueBatch(queue, tasksOf('zzzzzaaab---'));
+    let order = '';
+    for (let call = 0; order.length < 12; call += 1) order += await take(queue, sizes[call % sizes.length]);
+    expect([order, await countLanes(queue)]).toEqual(['-z-a-bzazazz', 0]);
+  });
+
+  it.each([1, 7, 40])('in a ring of several pages, with dequeues of %i tasks', async (max) => {
+    const queue = await here.makeQueue();
+    const keys = repeat(70).map((_, index) => `é🧵${70 - index}`);
+    await here.enqueueBatch(
+      queue,
+      keys.flatMap((limitKey) => repeat(2, { limitKey })),
+    );
+    const taken = [];
+    while (taken.length < 140) taken.push(...(await here.dequeue(queue, { max })));
+    expect(taken.map(({ limitKey }) => limitKey)).toEqual([...keys, ...keys]);
+  });
+
+  it('although new keys keep arriving', async () => {
+    const queue = await here.makeQueue();
+    await here.enqueueBatch(queue, tasksOf('aaaaaaaa'));
+    let order = '';
+    for (const key of 'bcdefg') {
+      order += await take(queue, 1);
+      await pause(2);
+      await here.enqueue(queue, { limitKey: key });
+    }
+    expect(order.match(/a/g).length).toBeGreaterThanOrEqual(3);
+    expect(order).toContain('b');
+  });
+
+  it('within each priority, and within each set of types', async () => {
+    const queue = await here.makeQueue();
+    await here.enqueueBatch(queue, [
+      ...tasksOf('aabb', { type: 'mail' }),
+      ...tasksOf('aabb', { type: 'bill' }),
+      ...tasksOf('bbc', { type: 'mail', priority: 1 }),
+    ]);
+    let order = '';
+    for (const type of 'mail mail mail mail bill mail bill mail bill mail bill'.split(' '))
+      order += await take(queue, 1, { types: [type] });
+    expect(order).toBe('bcbaabbaabb');
+  });
+
+  it('when the tasks of threads are promoted', async () => {
+    const queue = await here.makeQueue();
+    const ofThreads = (limitKey, threads) =>
+      repeat(60).map((_, index) => ({ limitKey, threadId: `${queue} ${limitKey} ${index % threads}` }));
+    await here.enqueueBatch(queue, [...ofThreads('a', 30), ...ofThreads('b', 3)]);
+    let order = '';
+    for (let call = 0; call < 10; call += 1) {
+      const tasks = await here.dequeue(queue, { max: 2 });
+      order += keysOf(tasks);
+      await here.complete(tasks);
+    }
+    expect(order).toBe('ab'.repeat(10));
+  });
+
+  it('in what a waiting worker gets from one batch', async () => {
+    const queue = await here.makeQueue();
+    const waiting = here.dequeue(queue, { max: 4, waitMs: 20_000 });
+    await untilWaiting(spool, queue);
+    await here.enqueueBatch(queue, tasksOf('aaaaaabc'));
+    expect(keysOf(await waiting)).toBe('abca');
+  });
+
+  it('as `next` predicts', async () => {
+    const queue = await here.makeQueue();
+    await here.enqueueBatch(queue, tasksOf('aaaabbbc--'));
+    await take(queue, 2);
+    const { body } = await here.call('GET', `/v1/queues/${queue}/next?limit=8`);
+    expect(idsOf(body.items)).toEqual(idsOf(await here.dequeue(queue, { max: 8 })));
+  });
+
+  it('and a released task keeps its place in its key', async () => {
+    const queue = await here.makeQueue();
+    const [first] = await here.enqueueBatch(queue, tasksOf('aa'));
+    const held = await here.takeOne(queue);
+    await here.enqueueBatch(queue, repeat(50, { scheduledAt: '2001-01-01T00:00:00Z' }));
+    await here.release([held]);
+    expect(idsOf(await here.dequeue(queue, { max: 2 }))).toContain(first.id);
+  });
+});
+
+describe('Tasks with a key in the main lane', () => {
+  it('are dealt behind a long backlog of another key, without the job', async () => {
+    const queue = await here.makeQueue();
+    await here.enqueueBatch(queue, tasksOf('a'.repeat(1_000)));
+    await here.enqueueBatch(queue, tasksOf('b-'));
+    await withoutJobs(spool.application, async () => {
+      await asStored(queue);
+      expect([await take(queue, 4), await countParked(queue)]).toEqual(['-aba', 0]);
+    });
+  });
+
+  it('are parked behind a backlog without keys, and then get their turns', async () => {
+    const queue = await here.makeQueue();
+    await here.enqueueBatch(queue, repeat(200));
+    await here.enqueue(queue, { limitKey: 'a', delayMs: 200 });
+    await until('the task with the key', async () => {
+      await pause(50);
+      return (await take(queue, 1)) === 'a';
+    });
+    expect((await here.queue(queue)).counts.ready).toBeGreaterThan(100);
+  });
+
+  it('keep their priority while another replica is parking them', async () => {
+    const queue = await here.makeQueue();
+    const startJob = await stopJobs(spool.application, ParkBacklogs);
+    const { id } = await here.enqueue(queue, { limitKey: 'b' });
+    await here.enqueueBatch(queue, tasksOf('aa'));
+    await here.call('PATCH', `/v1/tasks/${id}`, { priority: 0 });
+    const waits = countStatements(spool.database, /rate_buckets .* LOCK IN SHARE MODE/);
+    let taking;
+    await spool.database.write(async (sql) => {
+      await sql.change(
+        "INSERT INTO rate_buckets (queue_id, limit_key, missing_tokens, counted_at) SELECT id, '', 0, NOW(3) FROM queues WHERE name = ?",
+        [queue],
+      );
+      await sql.rows('SELECT id FROM tasks WHERE id = ? FOR UPDATE', [id]);
+      taking = take(queue, 1);
+      await until('a wait for the parking', () => waits() > 0);
+    });
+    expect(await taking).toBe('b');
+    startJob();
+  });
+});
+
+it('A lane that another connection has locked keeps no task from being enqueued or worked', async () => {
+  const queue = await here.makeQueue();
+  await here.enqueue(queue, { limitKey: 'locked' });
+  const other = await holdOpen(
+    spool,
+    "SELECT 1 FROM lanes FORCE INDEX (PRIMARY) WHERE queue_id = ? AND lane = 'locked' FOR UPDATE",
+    [spool.application.app.get(TaskTransactions).cache.queueNamed(queue).id],
+  );
+  try {
+    await here.complete([await elsewhere.takeOne(queue)]);
+    const tasks = [
+      await here.enqueue(queue, { limitKey: 'locked' }),
+      await here.enqueue(queue, { limitKey: 'locked' }),
+    ];
+    expect(idsOf(await elsewhere.dequeue(queue, { max: 9 }))).toEqual(idsOf(tasks));
+  } finally {
+    await other.end();
+  }
+  expect([await elsewhere.dequeue(queue), await countLanes(queue)]).toEqual([[], 0]);
+});
