@@ -42,6 +42,10 @@ export class KnownQueue {
     );
   }
 
+  forgetRounds(): void {
+    this.rounds.clear();
+  }
+
   /** Removes the tasks of a dequeue, and returns the first thing that is wrong with them. */
   take(dequeue: Dequeue): Finding | null {
     const { replica, types, ids, max } = dequeue;

@@ -122,11 +122,11 @@ export const featureControls: readonly Control[] = [
     workload: 'overrides',
   },
   {
-    name: 'a claim that skips a long backlog takes a task of another paused key',
+    name: 'a claim takes a task of a paused key from the main lane',
     layers: wrongApi(
-      'core/claim/parking.js',
-      '(await admit(selection, tasks)).length === tasks.length',
-      'true',
+      'core/claim/key-fronts.js',
+      'room.ofKey(limitKey) - ',
+      '(front.row === undefined ? wanted : room.ofKey(limitKey)) - ',
     ),
     reason: /^L10: .* was paused/,
     trouble: 'none',
@@ -400,6 +400,14 @@ export const featureControls: readonly Control[] = [
     reason: /^R20: .* out of turn/,
     trouble: 'none',
     workload: 'turns',
+  },
+  {
+    name: 'a claim skips an urgent task that is being parked',
+    layers: wrongApi('core/claim/key-lanes.js', 'if (unparked.length === 0 ||', 'if (true ||'),
+    reason: /^R20: .* before the more urgent/,
+    trouble: 'none',
+    workload: 'turns',
+    needsMinutes: true,
   },
   {
     name: 'a search ignores a more urgent task of a second type',

@@ -36,6 +36,8 @@ export class BacklogTraffic extends KeyedTraffic {
       const arrivals = Array.from({ length: random.between(1, 6) }, () => this.drawKind());
       await this.enqueue(known, arrivals, random.happens(25));
       if (random.happens(25)) await toggle(random.pick(['big', 'big', 'small']) ?? '');
+      // A claim whose COMMIT is cut has used up its turns, so the rounds count only within a response.
+      known.forgetRounds();
       held = await this.take(known, held, { max: random.between(1, 6), types: this.drawTypes() });
     }
   }

@@ -128,8 +128,12 @@ export class QuietTraffic {
   }
 }
 
-/** Runs a quiet traffic on two replicas while COMMITs are cut. */
-export const quietStage = (Traffic: typeof QuietTraffic, stage: Omit<Stage, 'run'>): Stage => ({
+/** Runs a quiet traffic on two replicas, by default while COMMITs are cut. */
+export const quietStage = (
+  Traffic: typeof QuietTraffic,
+  stage: Omit<Stage, 'run'>,
+  faults = [cutEitherSide],
+): Stage => ({
   ...stage,
   async run(context) {
     const installation = await context.open({ withProxies: true, replicas: 2 });
@@ -138,7 +142,7 @@ export const quietStage = (Traffic: typeof QuietTraffic, stage: Omit<Stage, 'run
     context.keep('calls', traffic.rest.calls);
     const [findings] = await Promise.all([
       traffic.runWhile(() => goesOn(stage, context, traffic.rest.calls.length)),
-      injectAll([cutEitherSide], { installation, random }, context.deadlineMs),
+      injectAll(faults, { installation, random }, context.deadlineMs),
     ]);
     return { counts: traffic.rest.counts, findings };
   },

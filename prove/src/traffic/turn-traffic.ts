@@ -46,10 +46,15 @@ export class TurnTraffic extends KeyedTraffic {
   }
 }
 
-export const turnsStage = quietStage(TurnTraffic, {
-  name: 'turns',
-  description:
-    'Limit keys take turns in queues without limits, while delayed tasks of mixed priorities are parked.',
-  weight: 1,
-  minOperations: 200,
-});
+/** This stage has no faults, because a claim whose COMMIT is cut has used up its turns. */
+export const turnsStage = quietStage(
+  TurnTraffic,
+  {
+    name: 'turns',
+    description:
+      'Limit keys take turns in queues without limits, while delayed tasks of mixed priorities are parked.',
+    weight: 1,
+    minOperations: 200,
+  },
+  [],
+);
