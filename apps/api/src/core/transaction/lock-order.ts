@@ -8,6 +8,14 @@
  *   safe, because it skips locked tasks instead of waiting for them.
  * - Choosing a thread's head may lock another task of the locked thread after `leases`. Only a claim can hold that
  *   task's lock, and a claim never waits for a thread.
+ *
+ * A claim inserts its leases last. Nobody else locks those rows, but a gap lock would block the insert. READ COMMITTED
+ * has such locks in one case: while a transaction is in an `INSERT … ON DUPLICATE KEY UPDATE`, MySQL turns its row locks
+ * into gap locks wherever a page splits, in any table. An exchange that waited for a queue's limits in an upsert would
+ * thus block the claim that holds them. So it waits in a `SELECT … FOR UPDATE`.
+ *
+ * An upsert still waits for a row of limits that has just been created, and in other tables, such as `threads` and
+ * `suspect_holders`. Such a wait can end in a deadlock, after which the transaction runs again.
  */
 export const lockOrder = [
   'primary_server',

@@ -24,10 +24,16 @@ export interface BreakerNow {
 /** Whether a queue is configured with a breaker. */
 export const hasBreaker = ({ configuration }: QueueRecord): boolean => configuration.breaker !== null;
 
-/** Locks the queues' breakers in order of queue id, until the transaction ends. Skips queues without a breaker. */
+/**
+ * Locks the queues' breakers in order of queue id, until the transaction ends. Skips queues without a breaker.
+ *
+ * The SELECT does the waiting, because an upsert that waits can gain gap locks in `leases` (see `lock-order.ts`).
+ */
 export const lockBreakers = (sql: Sql, queues: readonly QueueRecord[]): void => {
   const ids = [...new Set(queues.filter(hasBreaker).map(({ id }) => id))].sort((left, right) => left - right);
-  if (ids.length > 0) sql.defer(lockByQueues, [ids.map((id) => [id])]);
+  if (ids.length === 0) return;
+  sql.defer(`${selectByQueues} FOR UPDATE`, [ids]);
+  sql.defer(lockByQueues, [ids.map((id) => [id])]);
 };
 
 /** Returns a map from queue id to breaker. Runs no statement if none of the queues has a breaker. */

@@ -31,11 +31,15 @@ const sortedIds = (queues: readonly QueueRecord[]): number[] =>
 /**
  * Locks the queues' limits, so that other claims on these queues wait until this transaction ends (L1, B2). To avoid
  * deadlocks, every transaction locks breakers before buckets, each in order of queue id.
+ *
+ * The SELECT does the waiting, because an upsert that waits can gain gap locks in `leases` (see `lock-order.ts`).
  */
 export const lockLimits = (sql: Sql, queues: readonly QueueRecord[]): void => {
   lockBreakers(sql, queues);
   const ids = sortedIds(queues.filter(hasBucketRow));
-  if (ids.length > 0) sql.defer(lockQueueBuckets(ids.length), ids);
+  if (ids.length === 0) return;
+  sql.defer(`${selectBuckets} FOR UPDATE`, [ids]);
+  sql.defer(lockQueueBuckets(ids.length), ids);
 };
 
 /** Takes the lock of the limits in a queue that has none, so that claims can wait until its tasks are parked. */

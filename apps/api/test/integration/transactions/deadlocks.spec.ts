@@ -1,10 +1,15 @@
 // @eachServer The servers differ in how they lock rows.
 import { describe, expect, it } from '@jest/globals';
-import { countRows } from '@spool/test-bed/support/database-faults.js';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { countRows, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { makeSignal, until } from '@spool/test-bed/support/eventually.js';
 import type { TestSpool } from '@spool/test-bed/support/spool.js';
-import { idsOf, setUpReplica } from '@spool/test-bed/support/task-calls.js';
+import { hourMs, idsOf, leasesOf, setUpReplica } from '@spool/test-bed/support/task-calls.js';
+import { claimTasks } from '../../../src/core/claim/claim.js';
+import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
 import type { Sql } from '../../../src/database/pipelined-session.js';
+import { lockLimits } from '../../../src/store/claim/limit-locks.js';
+import { readClock } from '../../../src/store/sql/clock.js';
 
 const { spool, here } = setUpReplica();
 
@@ -74,5 +79,49 @@ describe('Errors inside transactions', () => {
       'a moment without an open transaction',
       async () => (await countRows(spool, openTransactions)) === 0,
     );
+  });
+});
+
+describe('An exchange that has locked its leases and waits for the limits', () => {
+  const count = 400;
+
+  it.each([
+    ['rate_buckets', { limits: { maxInProgress: 10 * count } }],
+    ['breakers', { breaker: {} }],
+  ])('in %s, does not block the claim that holds the limits', async (table, settings) => {
+    const queue = await here.makeQueue({ keepaliveTimeoutMs: hourMs, ...settings });
+    const enqueueThreads = (name: string) =>
+      here.enqueueBatch(
+        queue,
+        Array.from({ length: count }, (_, index) => ({ threadId: `${queue}-${name}-${index}` })),
+      );
+    // The keys of threads are hashes, so the later leases fall between the held ones and split their pages.
+    await enqueueThreads('held');
+    const held = await here.dequeue(queue, { max: count });
+    await Promise.all(['second', 'third'].map(enqueueThreads));
+    const transactions = spool.application.app.get(TaskTransactions);
+    const witness = await holdOpen(spool, 'SELECT 1', []);
+    const [before, locked] = [await readDeadlocks(), makeSignal()];
+    const request = { max: 2 * count, workerId: 'holder', keepaliveTimeoutMs: null };
+    const claiming = transactions.run({ kind: 'other' }, async (transaction) => {
+      lockLimits(transaction.sql, [transactions.cache.queueNamed(queue)]);
+      // This read sends the deferred lock.
+      await readClock(transaction.sql);
+      // After a deadlock, this transaction may run again when the exchange has ended.
+      if ((await readDeadlocks()) === before) {
+        locked.send();
+        await witness.untilBlocked(`% ${table} `);
+      }
+      return await claimTasks(transaction, [{ queueName: queue, requests: [request] }]);
+    });
+    await locked.received;
+    const exchange = { complete: leasesOf(held), dequeue: { workerId: 'worker-1' } };
+    const [[claim]] = await Promise.all([claiming, here.exchange(queue, exchange)]).finally(() =>
+      witness.end(),
+    );
+    expect(await readDeadlocks()).toBe(before);
+    expect(claim?.shares().flat()).toHaveLength(2 * count);
+    expect((await here.queue(queue)).counts.inProgress).toBe(2 * count);
+    await expectConsistent(spool);
   });
 });
