@@ -125,7 +125,11 @@ export class KeyFronts {
 
   /** Reads further tasks of these lanes. One task more than is needed tells whether the claim empties its lane. */
   async read(needed: ReadonlyMap<string, number>, filter: ReadyFilter): Promise<void> {
-    const reads = [...needed].flatMap(([limitKey, count]) => {
+    // Where lanes turn out to have nothing, reading only as many as are needed would take many round trips.
+    const isSparse = this.count(({ tasks, hasMore }) => tasks.length === 0 && !hasMore) > fewLanes;
+    const untried = isSparse ? [...this.byKey.values()].filter(({ read, hasMore }) => read === 0 && hasMore) : [];
+    const counts = new Map([...untried.map(({ limitKey }) => [limitKey, 1] as const), ...needed]);
+    const reads = [...counts].flatMap(([limitKey, count]) => {
       const front = this.byKey.get(limitKey);
       if (front === undefined) return [];
       // A lane may begin with thousands of locked or expired tasks, so the reads grow with what was skipped.

@@ -218,7 +218,7 @@ describe('A backlog of another type', () => {
     await fill(queue, 800, (index) => ({ type: 'report', limitKey: `key-${index % 40}` }));
     const mails = await here.enqueueBatch(
       queue,
-      ['key-39', 'key-20', 'free'].map((limitKey) => ({ type: types.at(-1), limitKey })),
+      ['key-20', 'key-39', 'free'].map((limitKey) => ({ type: types.at(-1), limitKey })),
     );
     expect(await countParked(queue)).toBeGreaterThan(700);
     const lanes = new Set<string>();
@@ -229,7 +229,8 @@ describe('A backlog of another type', () => {
     });
     for (const { id } of mails) expect(idsOf(await here.dequeue(queue, { types, max: 1 }))).toEqual([id]);
     spy.mockRestore();
-    expect(lanes.size).toBeLessThan(10);
+    // Each of the three claims begins at another lane, and reads at most four.
+    expect(lanes.size).toBeLessThanOrEqual(1 + 3 * 4);
   });
 });
 

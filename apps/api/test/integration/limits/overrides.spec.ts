@@ -165,7 +165,8 @@ describe('L11: the own limits of a key', () => {
     expect(await change(queue, 'resume')).toMatchObject({ pause: null, limits: own });
     const taken = await Promise.all([here, elsewhere].map((calls) => calls.dequeue(queue, { max: 9 })));
     expect(taken.flat().filter(({ limitKey }) => limitKey === 'a')).toHaveLength(2);
-    expect((await here.explain(tasks[4].id)).causes).toMatchObject([
+    const waiting = tasks.find(({ id }) => !idsOf(taken.flat()).includes(id));
+    expect((await here.explain(waiting.id)).causes).toMatchObject([
       { code: 'in_progress_limit', limit: 2, limitKey: 'a', override: { reason: 'slow partner' } },
     ]);
     await change(queue, 'remove-limits');
