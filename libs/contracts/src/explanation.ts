@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { counted } from './counts.js';
 import { describedEnum } from './descriptions.js';
 import { headline } from './listed-error.js';
 import { overrideTerms } from './override.js';
@@ -6,10 +7,48 @@ import { queueName, taskId } from './scalars.js';
 import { taskState, taskPhase, deadTaskGone, holdRootCause } from './task.js';
 import { timestampOut } from './time.js';
 
+const tasksAhead = z.object({
+  tasks: z
+    .int()
+    .describe(
+      'How many ready tasks with the same limit key come first, of any type. For a task without a key, these are the tasks without a key.',
+    ),
+  isAtLeast: z.boolean().describe('Whether Spool stopped counting, so that more tasks can come first.'),
+  limitKey: z.string().optional().describe('The limit key of the task, if it has one.'),
+  moreUrgent: z
+    .boolean()
+    .describe('Whether other keys, or the tasks without a key, have more urgent ready tasks.'),
+  takesTurns: z
+    .boolean()
+    .describe('Whether other keys, or the tasks without a key, have ready tasks of the same priority.'),
+});
+export type TasksAhead = z.infer<typeof tasksAhead>;
+
+/** Describes when a task runs, such as "after 12 earlier tasks of key acme". */
+export const describeTasksAhead = ({
+  tasks,
+  isAtLeast,
+  limitKey,
+  moreUrgent,
+  takesTurns,
+}: TasksAhead): string => {
+  const keyless = moreUrgent || takesTurns ? ' without a key' : '';
+  const whose = limitKey === undefined ? keyless : ` of key ${limitKey}`;
+  const before = [
+    ...(tasks === 0 ? [] : [`${isAtLeast ? 'at least ' : ''}${counted(tasks, 'earlier task')}${whose}`]),
+    ...(moreUrgent ? ['more urgent tasks'] : []),
+  ];
+  const turns = limitKey === undefined ? 'the tasks that have a key' : 'other keys';
+  return [
+    ...(before.length === 0 ? [] : [`after ${before.join(' and ')}`]),
+    ...(takesTurns ? [`in turn with ${turns}`] : []),
+  ].join(', ');
+};
+
 /** The next event that lets a task or a thread run; `taskId` and `at` where they are known. */
 export const nextStep = z.object({
   code: describedEnum('What has to happen before the task can run.', {
-    ready: 'A worker only has to dequeue the task.',
+    ready: 'A worker has to dequeue the task. Other ready tasks can come first.',
     at_time: 'The task must wait until the time `next.at`.',
     after_task: 'The task `next.taskId` must end.',
     after_resume: 'Somebody must resume the queue, or the limit key of the task.',
@@ -20,6 +59,11 @@ export const nextStep = z.object({
   }),
   taskId: taskId.optional(),
   at: timestampOut.optional(),
+  ahead: tasksAhead
+    .optional()
+    .describe(
+      'The ready tasks that start before the task, or take turns with it. Only an explanation has this field, with the code `ready` or `after_slot`, and only if there are such tasks.',
+    ),
 });
 export type NextStep = z.infer<typeof nextStep>;
 

@@ -142,6 +142,31 @@ describe('the explanation of a task', () => {
 describe('the next step', () => {
   it.each<[NextStep, string]>([
     [{ code: 'ready', taskId: '12' }, 'Task 12 runs as soon as a worker dequeues from its queue.'],
+    [{ code: 'ready' }, 'It runs when a worker gets to it.'],
+    [
+      {
+        code: 'ready',
+        taskId: '8',
+        ahead: { tasks: 1_000, isAtLeast: true, limitKey: 'acme', moreUrgent: false, takesTurns: true },
+      },
+      'It runs after at least 1,000 earlier tasks of key acme, in turn with other keys.',
+    ],
+    [
+      {
+        code: 'ready',
+        taskId: '8',
+        ahead: { tasks: 1, isAtLeast: false, moreUrgent: true, takesTurns: true },
+      },
+      'It runs after 1 earlier task without a key and more urgent tasks, in turn with the tasks that have a key.',
+    ],
+    [
+      {
+        code: 'after_slot',
+        taskId: '8',
+        ahead: { tasks: 2, isAtLeast: false, moreUrgent: false, takesTurns: false },
+      },
+      'It may run when a slot is free, after 2 earlier tasks.',
+    ],
     [{ code: 'ready', taskId: '8' }, 'It runs as soon as a worker dequeues from its queue.'],
     [{ code: 'at_time', taskId: '12', at: inTwentySeconds }, 'Task 12 may run in 20 s.'],
     [{ code: 'after_task', taskId: '12' }, 'The next task runs as soon as task 12 leaves the thread.'],

@@ -1,4 +1,5 @@
 import {
+  describeTasksAhead,
   withoutPackage,
   type Cause,
   type Explanation,
@@ -107,6 +108,16 @@ const subjectOf = (taskId: string | undefined, context: ExplanationContext): str
 export const isEndOfKeyPause = ({ at }: NextStep, causes: readonly Cause[]): boolean =>
   at !== undefined && causes.some(({ code, override }) => code === 'queue_paused' && override?.until === at);
 
+/** Describes when a ready task runs. Spool does not say what is ahead of a task that the caller may not read. */
+export const describeStart = ({ ahead, taskId }: NextStep, queue: string): string => {
+  if (ahead !== undefined) return describeTasksAhead(ahead);
+  return taskId === undefined ? 'when a worker gets to it' : `as soon as a worker dequeues from ${queue}`;
+};
+
+/** Describes when a task runs that waits for a slot. */
+export const describeFreeSlot = ({ ahead }: NextStep): string =>
+  `when a slot is free${ahead === undefined ? '' : `, ${describeTasksAhead(ahead)}`}`;
+
 /** Describes what runs next, and when; empty when that is not known. */
 export const describeNextStep = (
   next: NextStep,
@@ -116,7 +127,7 @@ export const describeNextStep = (
   const isKeyPaused = causes.some(({ code, override }) => code === 'queue_paused' && override !== undefined);
   switch (next.code) {
     case 'ready':
-      return `${subjectOf(next.taskId, context)} runs as soon as a worker dequeues from its queue.`;
+      return `${subjectOf(next.taskId, context)} runs ${describeStart(next, 'its queue')}.`;
     case 'at_time':
       if (isEndOfKeyPause(next, causes))
         return `The pause ends${timeLabel(next.at, context.nowMs)}. ${unrecordedRuns}`;
@@ -130,7 +141,7 @@ export const describeNextStep = (
     case 'after_probe':
       return `${subjectOf(next.taskId, context)} runs as a probe, or when the breaker has closed.`;
     case 'after_slot':
-      return `${subjectOf(next.taskId, context)} may run when a slot is free.`;
+      return `${subjectOf(next.taskId, context)} may run ${describeFreeSlot(next)}.`;
     case 'none':
       return '';
   }

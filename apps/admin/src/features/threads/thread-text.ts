@@ -15,7 +15,13 @@ import {
   isoTime,
   minuteMs,
 } from '../../ui/format.js';
-import { describeLimit, describePause, isEndOfKeyPause } from '../tasks/explanation.js';
+import {
+  describeFreeSlot,
+  describeLimit,
+  describePause,
+  describeStart,
+  isEndOfKeyPause,
+} from '../tasks/explanation.js';
 
 /** The current time, and the name of the zone of times in sentences. */
 export interface TimeContext {
@@ -118,7 +124,7 @@ export const describeHeadStep = (
 ): string => {
   switch (next.code) {
     case 'ready':
-      return `Task ${head.id} runs as soon as a worker dequeues from ${head.queue}.`;
+      return `Task ${head.id} runs ${describeStart(next, head.queue)}.`;
     case 'at_time':
       return next.at === undefined
         ? `Task ${head.id} runs at its scheduled time.`
@@ -132,7 +138,7 @@ export const describeHeadStep = (
     case 'after_probe':
       return `Task ${head.id} runs as a probe, or when the breaker of ${head.queue} has closed.`;
     case 'after_slot':
-      return `Task ${head.id} may run when a slot is free.`;
+      return `Task ${head.id} may run ${describeFreeSlot(next)}.`;
     case 'after_task':
     case 'none':
       return '';

@@ -98,7 +98,7 @@ describe('the next step of a thread', () => {
   });
 
   it('is the step of the head when no task is running', () => {
-    expect(describeHeadStep({ code: 'ready' }, taskWith({}), context)).toBe(
+    expect(describeHeadStep({ code: 'ready', taskId: '4812' }, taskWith({}), context)).toBe(
       'Task 4812 runs as soon as a worker dequeues from orders.',
     );
     expect(describeHeadStep({ code: 'at_time', at: '2026-11-30T10:08:00.000Z' }, taskWith({}), context)).toBe(

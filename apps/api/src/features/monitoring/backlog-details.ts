@@ -14,7 +14,9 @@ export const withBacklogDetails = async (sql: Sql, facts: ProblemFacts): Promise
   const [keys, waits] = await Promise.all([
     readReadyKeys(
       sql,
-      ids.filter((id) => known.get(id) === undefined),
+      late
+        .filter(({ id }) => known.get(id) === undefined)
+        .map(({ id, tasks, overridden }) => ({ id, ready: tasks.ready + (overridden?.ignored ?? 0) })),
     ),
     readP95(sql, 'wait', ids),
   ]);

@@ -55,6 +55,7 @@ import { findQueue, isLimited, readVisibleQueues, visibleQueueIds } from '../../
 import { threadKeysOf } from '../../store/threads/thread-scopes.js';
 import { searchTasks } from '../../store/search/task-search.js';
 import { readTask, readWholeTask, type TaskRecord } from '../../store/tasks/task-views.js';
+import { readTasksAhead } from '../../store/tasks/tasks-ahead.js';
 import { readThread, type ThreadView } from '../../store/threads/thread-views.js';
 import { threadKeyOf } from '../../store/threads/threads.js';
 import { readRequestedTypes, WorkersSeen } from '../../store/leases/workers.js';
@@ -140,9 +141,10 @@ export class TasksService {
         ...(await causesOf(sql, current)),
       ];
       const shown = causes.map((cause) => hideCause(cause, current, caller));
-      const next =
+      const step =
         nextStepOfLimits(shown) ??
         toNextStepResponse(thread ?? { head: task, inProgress: null, hold: null }, caller);
+      const next = await withTasksAhead(sql, step, current);
       return { state, phase, causes: [...(await causesOfHold(sql, thread, caller)), ...shown], next };
     });
   }
@@ -236,6 +238,14 @@ const causesOfLimits = async (sql: Sql, ready: TaskRecord): Promise<Cause[]> => 
   const queue = await findQueue(sql, ready.queue);
   if (queue === null || (!isLimited(queue) && queue.overridden === 'none')) return [];
   return await explainLimits(sql, queue, ready);
+};
+
+/** Adds the tasks that workers get before `current`. A step has no `taskId` if the caller may not read that task. */
+const withTasksAhead = async (sql: Sql, step: NextStep, current: TaskRecord): Promise<NextStep> => {
+  const waitsForStart = step.code === 'ready' || step.code === 'after_slot';
+  if (!waitsForStart || step.taskId !== current.id || current.phase !== 'ready') return step;
+  const queue = await findQueue(sql, current.queue);
+  return queue === null ? step : { ...step, ahead: await readTasksAhead(sql, queue, current) };
 };
 
 /**

@@ -7,7 +7,7 @@ import { groupBy, indexBy } from '../../shared/collections.js';
 import { type Freshness, SharedRead } from '../../shared/shared-read.js';
 import { retriesRead } from '../../store/monitoring/blocking-retries.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
-import { isLimited, listQueues } from '../../store/queues/queues.js';
+import { listQueues } from '../../store/queues/queues.js';
 import { readClock } from '../../store/sql/clock.js';
 import {
   readThreadFronts,
@@ -144,7 +144,7 @@ export class ActiveThreads {
       const allIds = queues.map(({ id }) => id);
       const queueIds = allIds.filter((id) => !idleIds.has(id));
       const parkingIds = queues
-        .filter((queue) => !idleIds.has(queue.id) && (isLimited(queue) || queue.overridden !== 'none'))
+        .filter((queue) => !idleIds.has(queue.id) && queue.hasHadLimits)
         .map(({ id }) => id);
       const [nowMs, leases, ready, parked] = await Promise.all([
         readClock(sql),

@@ -2,9 +2,10 @@ import { Injectable } from '@nestjs/common';
 import type { UnhandledType } from '@spool/contracts';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { fromParked } from '../claim/lanes.js';
 import { fromFirstReady } from '../claim/ready-index.js';
 import { textOrNull } from '../sql/column-values.js';
+import { sortedBytes } from '../sql/key-lists.js';
+import { selectEach } from '../sql/statements.js';
 
 /** A worker that dequeues from a queue. `types` is undefined if the worker accepts every task type. */
 interface WorkerSeen {
@@ -169,11 +170,20 @@ const selectRequestedTypes = `
 const selectRunningTypes = `
   SELECT DISTINCT t.type FROM (SELECT task_id FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id = ? LIMIT ?) l
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id`;
-const countReadyByType = `
-  SELECT r.type, COUNT(*) AS ready FROM (
-    (SELECT type ${fromFirstReady})
-    UNION ALL (SELECT type ${fromParked} LIMIT ?)) r
-  GROUP BY r.type`;
+const countReadyByType = `SELECT r.type, COUNT(*) AS ready FROM (SELECT type ${fromFirstReady}) r GROUP BY r.type`;
+/** The search for the types that no worker asks for takes steps through the index by type. */
+const typeSearch = { steps: 10, entries: 200, types: 100 } as const;
+const selectOtherTypes = `
+  SELECT DISTINCT e.type FROM (SELECT type FROM tasks FORCE INDEX (tasks_by_type)
+    WHERE queue_id = ? AND type NOT IN (?) AND type > ? ORDER BY type LIMIT ${typeSearch.entries}) e ORDER BY e.type`;
+const countParkedOfType = `(
+  SELECT r.type, COUNT(*) AS ready FROM (SELECT type FROM tasks FORCE INDEX (tasks_by_type)
+    WHERE queue_id = ? AND type <=> ? AND lane > '' LIMIT ?) r GROUP BY r.type)`;
+
+interface TypeRow {
+  readonly type: Buffer | null;
+  readonly ready: number | string;
+}
 
 /**
  * Returns the task types that workers asked for in the last five minutes, or `all` if there are too many workers to
@@ -193,21 +203,47 @@ export const readRequestedTypes = async (sql: Sql, queueId: number): Promise<Req
   return new Set([...listed, ...running.map(({ type }) => textOrNull(type))]);
 };
 
+/** Counts the parked tasks of other types than `requested`. It goes by type, because one lane can hide all others. */
+const countParkedOfOtherTypes = async (
+  sql: Sql,
+  queueId: number,
+  requested: ReadonlySet<string | null>,
+): Promise<TypeRow[]> => {
+  // No type is empty, and SQL has no empty list.
+  const named = sortedBytes(['', ...[...requested].filter((type) => type !== null)]);
+  const types: (Buffer | null)[] = requested.has(null) ? [] : [null];
+  for (let step = 0; step < typeSearch.steps && types.length < typeSearch.types; step += 1) {
+    const after = types.at(-1) ?? Buffer.alloc(0);
+    const rows = await sql.rows<{ type: Buffer }>(selectOtherTypes, [queueId, named, after]);
+    if (rows.length === 0) break;
+    types.push(...rows.map(({ type }) => type));
+  }
+  const limit = Math.min(mostTasks, Math.ceil((typeSearch.steps * mostTasks) / types.length));
+  return await selectEach<TypeRow>(
+    sql,
+    countParkedOfType,
+    types.map((type) => [queueId, type, limit]),
+  );
+};
+
 /**
  * Finds the task types that have ready tasks but no worker, most frequent first. Checks up to 2,000 tasks in the main
- * lane and 2,000 parked tasks. The result is empty if some worker accepts every type, or if there are no workers.
+ * lane, and counts up to 2,000 parked tasks of each type. The result is empty if some worker accepts every type, or if
+ * there are no workers.
  */
 export const readUnhandledTypes = async (sql: Sql, queueId: number): Promise<UnhandledType[]> => {
   const requested = await readRequestedTypes(sql, queueId);
   if (requested === 'all' || requested === 'none') return [];
-  const rows = await sql.rows<{ type: Buffer | null; ready: number | string }>(countReadyByType, [
-    queueId,
-    mostTasks,
-    queueId,
-    mostTasks,
+  const found = await Promise.all([
+    sql.rows<TypeRow>(countReadyByType, [queueId, mostTasks]),
+    countParkedOfOtherTypes(sql, queueId, requested),
   ]);
-  return rows
-    .map(({ type, ready }): UnhandledType => ({ type: textOrNull(type), ready: Number(ready) }))
-    .filter(({ type }) => !requested.has(type))
+  const counts = new Map<string | null, number>();
+  for (const row of found.flat()) {
+    const type = textOrNull(row.type);
+    if (!requested.has(type)) counts.set(type, (counts.get(type) ?? 0) + Number(row.ready));
+  }
+  return [...counts]
+    .map(([type, ready]) => ({ type, ready }))
     .sort((left, right) => right.ready - left.ready);
 };

@@ -76,7 +76,8 @@ export const lateSeconds = 10;
 const mostLate = 1_000;
 
 const selectQueues = `
-  SELECT id, name, paused, had_limits OR JSON_CONTAINS_PATH(configuration, 'one', '$.limits.maxLive') AS is_limited
+  SELECT id, name, paused,
+    overridden <> 0 OR JSON_LENGTH(configuration, '$.limits') > 0 OR JSON_TYPE(JSON_EXTRACT(configuration, '$.breaker')) = 'OBJECT' AS is_limited
   FROM queues ORDER BY id`;
 const selectSchemaVersion = 'SELECT /* scan: every migration */ MAX(timestamp) AS version FROM migrations';
 const countReady = `(SELECT COUNT(*) FROM (SELECT 1 ${fromFirstReady}) r)
@@ -324,7 +325,7 @@ export const readInstallationNumbers = async (
   watch = new RoomWatch(),
   { needsWaits = false } = {},
 ): Promise<InstallationNumbers> => {
-  const queues = await sql.rows<{ id: number; name: string; paused: number; is_limited: number | string }>(
+  const queues = await sql.rows<{ id: number; name: string; paused: number; is_limited: Amount | null }>(
     selectQueues,
   );
   const limited = await readQueues(

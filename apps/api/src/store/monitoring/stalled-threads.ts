@@ -5,6 +5,7 @@ import { batchesWithin, groupBy, indexBy } from '../../shared/collections.js';
 import { minuteMs } from '../../shared/time.js';
 import type { BlockingRetry } from './blocking-retries.js';
 import type { QueueNumbers } from './installation-numbers.js';
+import { sampleParked } from './lane-fronts.js';
 import type { LeaseFacts } from './long-leases.js';
 import { memberColumns, type MemberRow, type WaitingWalk } from './overdue-members.js';
 import { type KeyRestriction, readRestrictionsOfTasks } from './overrides/overridden-tasks.js';
@@ -95,6 +96,8 @@ const selectMembers = `(
 const selectReadyThreads = `(
   SELECT t.thread_key FROM (SELECT thread_key ${fromFirstReady}) h
   STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = h.thread_key WHERE t.size > 1 LIMIT ${most.threads})`;
+const selectWithMembers = `
+  SELECT /* any order */ thread_key FROM threads FORCE INDEX (PRIMARY) WHERE thread_key IN (?) AND size > 1`;
 const selectRunningThreads = `(
   SELECT slot AS thread_key FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id = ? LIMIT ${most.running})`;
 const selectOldestHolds = `
@@ -130,6 +133,14 @@ const keyOf = (row: KeyRow): string => row.thread_key.toString('hex');
 export const isCrowded = ({ tasks }: Pick<Queue, 'tasks'>): boolean =>
   tasks.waiting > 0 && tasks.waiting + tasks.in_progress > most.waiting;
 
+/** Finds the threads in which tasks wait behind one of a queue's first `count` parked tasks. */
+const readParkedThreads = async (sql: Sql, queueId: number, count: number): Promise<KeyRow[]> => {
+  const keys = (await sampleParked(sql, [queueId], count)).tasks.flatMap(({ threadKey }) => threadKey ?? []);
+  const rows = keys.length === 0 ? [] : await sql.rows<KeyRow>(selectWithMembers, [keyValues(keys)]);
+  const byKey = indexBy(rows, keyOf);
+  return keys.flatMap((key) => byKey.get(key) ?? []).slice(0, most.threads);
+};
+
 /**
  * Returns the keys of threads that are known to be stuck, or that are running and may have a backlog. Reading their
  * members directly finds late tasks long before a scan of a large queue would.
@@ -139,13 +150,16 @@ const readLikelyLate = async (
   { queues, leases, retries }: Known,
   before: Date,
 ): Promise<Set<string>> => {
-  const ready = await selectEach<KeyRow>(
-    sql,
-    selectReadyThreads,
-    queues
-      .filter((queue) => queue.oldestReadyAgeMs > longWaitMs || (isCrowded(queue) && queue.tasks.ready > 0))
-      .map(({ id, oldestReadyAgeMs }) => [id, oldestReadyAgeMs > longWaitMs ? most.waiting : most.running]),
-  );
+  const fronts = queues
+    .filter((queue) => queue.oldestReadyAgeMs > longWaitMs || (isCrowded(queue) && queue.tasks.ready > 0))
+    .map(
+      ({ id, oldestReadyAgeMs }) =>
+        [id, oldestReadyAgeMs > longWaitMs ? most.waiting : most.running] as const,
+    );
+  const ready = await Promise.all([
+    selectEach<KeyRow>(sql, selectReadyThreads, fronts),
+    ...fronts.map(([id, count]) => readParkedThreads(sql, id, count)),
+  ]);
   const running = await selectEach<KeyRow>(
     sql,
     selectRunningThreads,
@@ -159,7 +173,7 @@ const readLikelyLate = async (
       )
       .slice(0, most.threads),
   );
-  return new Set([...[...ready, ...running, ...held].map(keyOf), ...blocked]);
+  return new Set([...[...ready.flat(), ...running, ...held].map(keyOf), ...blocked]);
 };
 
 /** Finds the due members of late queues that are not eligible, longest wait first. This includes running members. */

@@ -2,12 +2,13 @@
  * Finds the ready suspects that no worker may take yet. A suspect is a task that is suspected of crashing workers
  * (R33). These reads are for operators, and take no lock.
  */
-import { roomAfter, type SuspectRoom, waitingSuspects } from '@spool/thread-engine';
+import { comparePositions, roomAfter, type SuspectRoom, waitingSuspects } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy } from '../../shared/collections.js';
-import { fromFirstReady, positionColumns } from '../claim/ready-index.js';
+import { groupBy, idsOf } from '../../shared/collections.js';
+import { fromFirstReady, positionColumns, positionOf, type PositionRow } from '../claim/ready-index.js';
 import { idValues } from '../sql/key-lists.js';
 import { isSuspect, pushHolderOf, pushWorkerPrefix, runsIsolated } from '../claim/suspects.js';
+import { sampleParked } from './lane-fronts.js';
 
 /** Row limits for reading a queue's ready tasks, the suspects that its workers are running, and `suspect_holders`. */
 const most = { ready: 1_000, held: 1_000, holders: 10_000 } as const;
@@ -15,8 +16,7 @@ const most = { ready: 1_000, held: 1_000, holders: 10_000 } as const;
 const columns = 'id, lapses, attempt, max_attempts, ready_at';
 const selectById = `SELECT ${columns} FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?) AND ${isSuspect}`;
 const selectFirstReady = `
-  SELECT ${columns} FROM (SELECT ${columns}, ready_priority ${fromFirstReady}) t
-  WHERE ${isSuspect} ORDER BY ${positionColumns}`;
+  SELECT ${positionColumns} FROM (SELECT ${columns}, ready_priority ${fromFirstReady}) t WHERE ${isSuspect}`;
 const selectFirstUnsuspected = `
   SELECT id FROM (SELECT ${positionColumns}, lapses ${fromFirstReady}) t
   WHERE NOT (${isSuspect}) ORDER BY ${positionColumns} LIMIT ?`;
@@ -69,8 +69,14 @@ const readSuspects = async (sql: Sql, ids: readonly string[]): Promise<ReadySusp
   return ids.flatMap((id) => byId.get(id) ?? []);
 };
 
-const readFirstSuspects = async (sql: Sql, queueId: number): Promise<ReadySuspect[]> =>
-  (await sql.rows<SuspectRow>(selectFirstReady, [queueId, most.ready])).flatMap(suspectOf);
+/** The suspects at the fronts of the main lane and of the keys' lanes, by priority and time. */
+const readFirstSuspects = async (sql: Sql, queueId: number): Promise<ReadySuspect[]> => {
+  const [main, parked] = await Promise.all([
+    sql.rows<PositionRow>(selectFirstReady, [queueId, most.ready]),
+    sampleParked(sql, [queueId], most.ready),
+  ]);
+  return await readSuspects(sql, idsOf([...main.map(positionOf), ...parked.tasks].sort(comparePositions)));
+};
 
 /** Finds the first ready tasks in the main lane that are not suspects. A dequeue takes these when it skips suspects. */
 export const findFirstUnsuspected = (sql: Sql, queueId: number, count: number): Promise<{ id: string }[]> =>

@@ -7,6 +7,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { batchesWithin, groupBy } from '../../shared/collections.js';
 import { hourMs } from '../../shared/time.js';
 import { finishedState } from '../tasks/finished-tasks.js';
+import { sampleParked } from '../monitoring/lane-fronts.js';
 import { waitStart } from '../monitoring/overdue-members.js';
 import { fromFirstReady, fromMainLane } from '../claim/ready-index.js';
 import { msOrNull } from '../sql/column-values.js';
@@ -143,8 +144,6 @@ const fewestOfQueue = 10;
 const selectLeased = `(
   SELECT queue_id, slot AS thread_key FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id = ? LIMIT ?)`;
 const selectReady = `(SELECT queue_id, thread_key ${fromFirstReady})`;
-const selectParked = `(
-  SELECT queue_id, thread_key FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND lane > '' LIMIT ?)`;
 const selectWaiting = `(SELECT queue_id, thread_key ${fromMainLane} AND ready_at IS NULL LIMIT ?)`;
 const selectOfPrefix = `
   SELECT thread_key FROM threads FORCE INDEX (threads_by_id) WHERE thread_id LIKE ? ORDER BY thread_id LIMIT ?`;
@@ -155,13 +154,16 @@ export interface KeySample {
   readonly cutQueueIds: ReadonlySet<number>;
 }
 
+const shareOf = (most: number, queueIds: readonly number[]): number =>
+  Math.max(fewestOfQueue, Math.ceil(most / queueIds.length));
+
 const sampleQueues = async (
   sql: Sql,
   select: string,
   queueIds: readonly number[],
   most: number,
 ): Promise<KeySample> => {
-  const share = Math.max(fewestOfQueue, Math.ceil(most / queueIds.length));
+  const share = shareOf(most, queueIds);
   const rows = await selectEach<{ queue_id: number; thread_key: Buffer | null }>(
     sql,
     select,
@@ -183,13 +185,16 @@ const sampleQueues = async (
 export const sampleLeasedThreads = (sql: Sql, queueIds: readonly number[]): Promise<KeySample> =>
   sampleQueues(sql, selectLeased, queueIds, mostSampled.leases);
 
-/** Samples the threads of each queue's first ready tasks, which are the tasks that have waited longest. */
+/** Samples the threads of the first ready tasks in each queue's main lane, which have waited longest. */
 export const sampleReadyThreads = (sql: Sql, queueIds: readonly number[]): Promise<KeySample> =>
   sampleQueues(sql, selectReady, queueIds, mostSampled.ready);
 
-/** Samples the threads of the ready tasks that a claim has parked, because their key is paused or at its limit. */
-export const sampleParkedThreads = (sql: Sql, queueIds: readonly number[]): Promise<KeySample> =>
-  sampleQueues(sql, selectParked, queueIds, mostSampled.ready);
+/** Samples the threads of the first ready tasks in the lanes of limit keys. */
+export const sampleParkedThreads = async (sql: Sql, queueIds: readonly number[]): Promise<KeySample> => {
+  const { tasks, cutQueueIds } = await sampleParked(sql, queueIds, shareOf(mostSampled.ready, queueIds));
+  const found = tasks.flatMap(({ threadKey: key, queueId }) => (key === null ? [] : { key, queueId }));
+  return { found, cutQueueIds };
+};
 
 /** Samples the threads in which tasks of each queue wait behind another task or a hold. */
 export const sampleWaitingThreads = (sql: Sql, queueIds: readonly number[]): Promise<KeySample> =>

@@ -1,6 +1,7 @@
 import { SpoolProblem } from '@spool/client';
 import {
   counted,
+  describeTasksAhead,
   errorSummary,
   limits,
   taskPhase,
@@ -127,10 +128,12 @@ const withTime = (text: string, at: string | undefined): string =>
 const asCode = (code: never): string => code;
 
 /** Describes when a task or a thread runs next. */
-export const describeNextStep = ({ code, taskId, at }: NextStep): string => {
+export const describeNextStep = ({ code, taskId, at, ahead }: NextStep): string => {
   switch (code) {
     case 'ready':
-      return 'as soon as a worker dequeues';
+      if (ahead !== undefined) return describeTasksAhead(ahead);
+      // Spool does not say what is ahead of a task that the caller may not read.
+      return taskId === undefined ? 'when a worker gets to it' : 'as soon as a worker dequeues';
     case 'at_time':
       return withTime('at', at);
     case 'after_task':
@@ -142,7 +145,7 @@ export const describeNextStep = ({ code, taskId, at }: NextStep): string => {
     case 'after_probe':
       return 'as a probe, or when the breaker has closed';
     case 'after_slot':
-      return 'when a slot is free';
+      return `when a slot is free${ahead === undefined ? '' : `, ${describeTasksAhead(ahead)}`}`;
     case 'none':
       return 'never';
     default:

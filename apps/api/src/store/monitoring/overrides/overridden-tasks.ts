@@ -19,6 +19,7 @@ import type { QueueRecord } from '../../queues/queues.js';
 import { textOrNull } from '../../sql/column-values.js';
 import { idValues } from '../../sql/key-lists.js';
 import { selectEach } from '../../sql/statements.js';
+import { readLaneFronts, waitStartMsOf } from '../lane-fronts.js';
 import { type KeyUsage, readKeyUsages } from './key-rooms.js';
 import { mostTasks, type ReadyKeys } from './ready-keys.js';
 import {
@@ -175,7 +176,10 @@ const readSplit = async (sql: Sql, queue: QueueRecord, ready: number) => {
   for (const [key, rows] of inMainLane)
     sinceMsByKey.set(key, Math.min(earliestMsOf(rows), sinceMsByKey.get(key) ?? Infinity));
   const others = [...main.others, ...parked];
-  const hasAllOthers = main.hasAllOthers && countOf(parked) < most.atFront;
+  const hasAllParked = countOf(parked) < most.atFront;
+  const hasAllOthers = main.hasAllOthers && hasAllParked;
+  // The backlog of one key can fill `parked`, and hide an older task of another key.
+  const fronts = hasAllParked ? [] : await readLaneFronts(sql, [queue.id], new Set(restricted.keys.keys()));
   const { count, isEstimate } = hasAllOthers
     ? { count: ready, isEstimate: false }
     : await countRestricted(sql, queue.id, restricted, { ready, main });
@@ -190,6 +194,8 @@ const readSplit = async (sql: Sql, queue: QueueRecord, ready: number) => {
     sinceMsByKey,
     usages,
     others,
+    frontsSinceMs: fronts.reduce((earliest, task) => Math.min(earliest, waitStartMsOf(task)), Infinity),
+    hasAllParked,
     hasAllOthers,
   };
 };
@@ -206,9 +212,8 @@ interface LimitedKey {
 }
 
 /**
- * Corrects the waits of paused keys from the first tasks of their lanes. The row of a lane is only a lower bound: its
- * task may be gone, or may have been enqueued with a time in the past. The read ends once no other lane can have an
- * older task.
+ * Corrects the waits of paused keys from the first tasks of their lanes, because the very first may have been enqueued
+ * with a time in the past. The read ends once no other lane can have an older task.
  */
 const readWaitStarts = async (
   sql: Sql,
@@ -327,7 +332,7 @@ export const readOverriddenTasks = async (
         });
   const counted = [...others, ...byType];
   let [othersSinceMs, unhandled] = [
-    earliestMsOf(counted),
+    Math.min(earliestMsOf(counted), split.frontsSinceMs),
     Math.max(countOf(others.filter(isUnhandled)), countOf(byType)),
   ];
   for (const [key, { usage, rows, found }] of limited) {
@@ -349,7 +354,8 @@ export const readOverriddenTasks = async (
     othersSinceMs,
     unhandled,
     unhandledTypes: [...new Set(counted.filter(isUnhandled).map(({ type }) => type))],
-    readyKeys: withinReady(ignored) >= mostTasks ? readyKeysOf(split, limited) : undefined,
+    readyKeys:
+      withinReady(ignored) >= mostTasks && split.hasAllParked ? readyKeysOf(split, limited) : undefined,
   };
 };
 

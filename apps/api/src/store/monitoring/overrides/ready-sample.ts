@@ -1,6 +1,6 @@
 /**
- * Reads the ready tasks behind the backlogs of paused and limited keys. Such a backlog stays in the main lane until
- * it is parked, which takes minutes, and never happens in a queue without workers (see `claim/lanes.ts`).
+ * Reads the ready tasks behind the backlogs of paused and limited keys. Such a backlog is in the main lane if it was
+ * delayed, and stays there while the queue has no workers (see `claim/lanes.ts`).
  *
  * The database skips a key's tasks in the index, without reading their rows. It still returns a sample of them. The
  * sample tells how many were skipped, and makes LIMIT end a read however long the backlog is.

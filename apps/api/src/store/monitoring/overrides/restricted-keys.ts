@@ -5,12 +5,13 @@ import type { QueueRecord } from '../../queues/queues.js';
 /** The condition for an override `o` that keeps tasks waiting. Its parameters are {@link Restricted.values}. */
 export const restricts = `(o.paused_until > NOW(3) OR o.limited_until > NOW(3)
   AND (o.max_in_progress > ? OR o.rate_tasks * ? > o.rate_per_ms * ?) IS NOT TRUE) IS TRUE`;
+/** The time comes from the lane's first task, because the row in `lanes` can be far behind that task. */
 const selectRestricted = `
-  SELECT /* scan: a queue has a limited number of overrides */ o.limit_key, o.paused_until > NOW(3) AS is_pause, n.ready_at,
+  SELECT /* scan: a queue has a limited number of overrides */ o.limit_key, o.paused_until > NOW(3) AS is_pause,
+    (SELECT t.ready_at FROM tasks t FORCE INDEX (tasks_ready) WHERE t.queue_id = o.queue_id AND t.lane = o.limit_key
+      ORDER BY t.queue_id, t.lane, t.ready_priority, t.ready_at, t.id LIMIT 1) AS ready_at,
     o.max_in_progress, o.rate_tasks + COALESCE(o.rate_burst, 0) AS most_tokens
-  FROM overrides o FORCE INDEX (PRIMARY)
-  LEFT JOIN lanes n FORCE INDEX (PRIMARY) ON n.queue_id = o.queue_id AND n.lane = o.limit_key
-  WHERE o.queue_id = ? AND ${restricts}`;
+  FROM overrides o FORCE INDEX (PRIMARY) WHERE o.queue_id = ? AND ${restricts}`;
 
 interface RestrictedRow {
   readonly limit_key: Buffer;
@@ -22,7 +23,7 @@ interface RestrictedRow {
 
 export interface RestrictedKey {
   readonly isPause: boolean;
-  /** The time in the row of the key's lane, if it has one. */
+  /** When the first task in the key's lane became due, if the lane has a task. */
   readonly laneSinceMs: number | undefined;
   /** The most tasks that the key's own limits can let start at once. */
   readonly largestRoom: number;
