@@ -30,7 +30,7 @@ export const givenAttributes = {
     .nullable()
     .optional()
     .describe(
-      `Tasks with the same key, such as a customer id, share the \`limits.perKey\` of their queue. Max ${limits.limitKeyBytes} bytes.`,
+      `The customer that the task belongs to. Workers get the ready tasks of different keys in turn. Tasks with the same key share the \`limits.perKey\` of their queue. Max ${limits.limitKeyBytes} bytes.`,
     ),
   tags: orUnset(tags).describe(
     `Up to ${limits.tags} labels by which you can find the task. A tag has max ${limits.tagBytes} bytes.`,

@@ -215,7 +215,7 @@ export const queueConfiguration = z.strictObject({
     .enum(['scheduled', 'fair'])
     .default('scheduled')
     .describe(
-      'With `scheduled`, the ready task that has been due longest runs first. With `fair`, a thread goes to the back of the line after each of its tasks.',
+      'The order among ready tasks with the same priority and `limitKey`. Different keys always take turns. With `scheduled`, the task that has been due longest runs first. With `fair`, a thread goes to the back of the line after each of its tasks.',
     ),
   retryOrder: z
     .enum(['compete', 'block'])

@@ -64,7 +64,9 @@ export const shownAttributes = {
   limitKey: z
     .string()
     .optional()
-    .describe('The key under which the task counts towards the `limits.perKey` of its queue.'),
+    .describe(
+      'The key under which the task takes turns with other keys, and counts towards the `limits.perKey` of its queue.',
+    ),
   tags: z.array(z.string()).optional().describe('The tags that the producer gave the task.'),
   schedule: scheduledBy
     .optional()

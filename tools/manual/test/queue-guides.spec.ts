@@ -209,10 +209,7 @@ describe('The guide on schedules', () => {
 describe('The guide on priorities and limits', () => {
   it('pauses and limits a customer with the command line, and ends both', async () => {
     await here.putQueue('by-hand');
-    const commands = codeOf('docs/guides/priorities-and-limits.md', 'sh').replaceAll(
-      /exports|webhooks/g,
-      'by-hand',
-    );
+    const commands = codeOf('docs/guides/priorities-and-limits.md', 'sh').replaceAll('exports', 'by-hand');
     expect(await terminal.run(commands)).toMatch(
       /^globex +by-hand +yes until .* 1 in progress; 10 in 1m.* Their server is down$/m,
     );

@@ -41,14 +41,13 @@ const partner = forAllTests(
 
 const enqueueAll = async (queue: string): Promise<void> => {
   const payload = { url: partner().url };
-  const throttled = ['a', 'b', 'c', 'd', 'e'].flatMap((limitKey) => repeat(50, { limitKey, payload }));
-  await here.enqueueBatch(queue, [...throttled, ...repeat(30, { limitKey: 'healthy', payload })]);
+  const throttled = repeat(30).flatMap((_, at) => repeat(30, { limitKey: `throttled-${at}`, payload }));
+  await here.enqueueBatch(queue, [...throttled, ...repeat(5, { limitKey: 'healthy', payload })]);
 };
 
-describe('Beside five throttled customers, the tasks of a healthy customer complete', () => {
+describe('Beside 30 throttled customers and with no limit, the tasks of a healthy customer complete', () => {
   it("with the guide's handler", async () => {
     await here.putQueue('webhooks');
-    await terminal.run(blockOf('priorities-and-limits', 'sh', 'webhooks'));
     await enqueueAll('webhooks');
     // The guide's handler sends no body, and the partner needs the customer.
     const handler = blockOf('priorities-and-limits', 'ts', 'PauseLimitKeyError').replace(
@@ -58,18 +57,17 @@ describe('Beside five throttled customers, the tasks of a healthy customer compl
     await runProgram(`${handler}
       const worker = new Worker({ client: spool, queue: 'webhooks', handlers: deliver, concurrency: 10 });
       await worker.start();
-      while ((await spool.queues.get('webhooks')).counts.completed < 30)
+      while ((await spool.queues.get('webhooks')).counts.completed < 5)
         await new Promise((resolve) => setTimeout(resolve, 100));
       await worker.stop();`);
-    expect((await here.queue('webhooks')).counts).toMatchObject({ completed: 30, dead: 0 });
+    expect((await here.queue('webhooks')).counts).toMatchObject({ completed: 5, dead: 0 });
   }, 120_000);
 
   it('by push', async () => {
     await here.putQueue('parcels', { push: { url: partner().url } });
-    await runProgram(blockOf('push', 'ts', 'perKey'));
     await enqueueAll('parcels');
-    await until('the completions', async () => (await here.queue('parcels')).counts.completed === 30);
-    expect((await here.queue('parcels')).counts).toMatchObject({ completed: 30, dead: 0 });
+    await until('the completions', async () => (await here.queue('parcels')).counts.completed === 5);
+    expect((await here.queue('parcels')).counts).toMatchObject({ completed: 5, dead: 0 });
     await here.pause('parcels');
   }, 120_000);
 });

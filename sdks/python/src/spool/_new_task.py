@@ -51,7 +51,8 @@ class NewTask:
         expires_at: Spool starts no attempt at or after this time.
         ttl: The task expires this long after it is first due.
         priority: From 0 (most urgent) to 9. The default is 5.
-        limit_key: Tasks with the same key share the per-key limits of their queue.
+        limit_key: The customer that the task belongs to. Different keys take turns, and tasks
+            with the same key share the per-key limits of their queue.
         tags: Up to 8 labels by which you can find the task.
         max_attempts: How many attempts the task gets, including the first.
         backoff: Replaces the backoff of the queue.

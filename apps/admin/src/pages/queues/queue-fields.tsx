@@ -241,7 +241,12 @@ const OrderFold = () => (
     names={['ordering', 'threadScope', 'inheritPriority', 'lookahead', 'dedupWindowMs']}
   >
     <Fields>
-      <ChoiceField name="ordering" label="Order" data={orderings} />
+      <ChoiceField
+        name="ordering"
+        label="Order"
+        description="Within a limit key. Keys always take turns"
+        data={orderings}
+      />
       <ChoiceField name="threadScope" label="Scope of thread ids" data={threadScopes} />
       <TextField name="dedupWindowMs" label="Dedup window" description="How long a dedupKey is kept" />
       <ChoiceField

@@ -83,7 +83,10 @@ public final class NewTask {
     return with("priority", Checks.range("priority", priority, 0, 9));
   }
 
-  /** Tasks with the same key share the per-key limits of their queue. */
+  /**
+   * The customer that the task belongs to. Different keys take turns, and tasks with the same key
+   * share the per-key limits of their queue.
+   */
   public NewTask withLimitKey(String key) {
     return with("limitKey", Checks.key("limitKey", key, 255));
   }
