@@ -3,6 +3,7 @@ import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
+import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
 import { Database } from '../../../src/database/database.js';
 import type { Sql } from '../../../src/database/pipelined-session.js';
 import { readInstallationNumbers } from '../../../src/store/monitoring/installation-numbers.js';
@@ -21,8 +22,8 @@ const numbers = `(SELECT a.n + 10 * b.n + 100 * c.n + 1000 * d.n + 10000 * e.n A
 
 beforeAll(() => stopJobs(spool.application));
 afterEach(async () => {
-  for (const table of ['tasks', 'lanes']) await byHand(spool, `DELETE FROM ${table}`);
-  await byHand(spool, 'UPDATE counters SET live = 0');
+  for (const table of ['tasks', 'lanes', 'leases', 'threads']) await byHand(spool, `DELETE FROM ${table}`);
+  await byHand(spool, 'UPDATE counters SET live = 0, in_progress = 0, waiting = 0');
 });
 
 /** Runs a read, and checks how many rows it takes. */
@@ -115,6 +116,7 @@ describe('The oldest ready task', () => {
     const { id, add, minutesWaited } = await setUpQueue();
     await add(1, "'a'");
     await byHand(spool, 'DELETE FROM tasks WHERE queue_id = ?', [id]);
+    await byHand(spool, 'UPDATE counters SET live = 0');
     expect(await minutesWaited(30)).toBe(0);
   });
 
@@ -151,6 +153,34 @@ describe('The problems of a queue with keys', () => {
     expect(await problemsOf(queue)).toContainEqual(
       expect.objectContaining({ kind: 'no-workers', numbers: { unhandledTasks: 510 } }),
     );
+  });
+
+  it('name the suspects that wait in a lane', async () => {
+    const { queue, id, add } = await setUpQueue();
+    await here.enqueue(queue);
+    await add(1_500, "'a'", { minutes: 0, priority: 9 });
+    await add(2, "'z'", { minutes: 0, priority: 9 });
+    await byHand(spool, "UPDATE tasks SET lapses = 9 WHERE queue_id = ? AND lane <> 'a'", [id]);
+    await here.dequeue(queue, { max: 1 });
+    await spool.call('GET', '/v1/workers');
+    expect(await problemsOf(queue)).toContainEqual(
+      expect.objectContaining({ numbers: expect.objectContaining({ suspects: 2 }) }),
+    );
+  });
+
+  it('count the tasks behind a parked head, among over 1,000 future tasks', async () => {
+    const { queue } = await setUpQueue();
+    const threadTasks = (count: number, threadId: string, minutes: number) =>
+      repeat(count, {
+        threadId,
+        limitKey: 'a',
+        type: 'mail',
+        scheduledAt: new Date(Date.now() + minutes * 60_000).toISOString(),
+      });
+    for (const count of [600, 500]) await here.enqueueBatch(queue, threadTasks(count, 'future', 60));
+    await here.enqueueBatch(queue, threadTasks(5, 'late', -9));
+    await backdateEnqueues(spool, queue);
+    expect(await problemsOf(queue)).toMatchObject([{ numbers: { backlog: 5 } }]);
   });
 
   it('name the key that has most of the backlog, and not the first by name', async () => {

@@ -297,6 +297,15 @@ describe('A list of strips', () => {
     expect(page.items[0]).toMatchObject({ stuck: { reason: 'paused' }, override: { until: null } });
   });
 
+  it('finds a stuck thread of one key beside the backlog of another, in a queue without limits', async () => {
+    const { queue, threadId } = await makeThread();
+    await here.enqueueBatch(queue, repeat(600, { limitKey: 'acme' }));
+    await enqueue(queue, threadId, ['a'], { limitKey: 'zenith', scheduledAt: ago(hourMs) });
+    await backdateEnqueues(spool, queue);
+    const { items } = await listWhen({ queue }, ({ stuck }) => stuck.count > 0);
+    expect(items).toMatchObject([{ threadId, stuck: { reason: 'no-workers' } }]);
+  });
+
   it('does not call a thread stuck while it works off an old backlog', async () => {
     const { queue, threadId } = await makeThread();
     await enqueue(queue, threadId, ['a', 'b'], { scheduledAt: ago(hourMs) });
