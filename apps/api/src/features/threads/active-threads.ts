@@ -144,7 +144,7 @@ export class ActiveThreads {
       const allIds = queues.map(({ id }) => id);
       const queueIds = allIds.filter((id) => !idleIds.has(id));
       const parkingIds = queues
-        .filter((queue) => !idleIds.has(queue.id) && queue.hasHadLimits)
+        .filter((queue) => !idleIds.has(queue.id) && queue.mayHaveLanes)
         .map(({ id }) => id);
       const [nowMs, leases, ready, parked] = await Promise.all([
         readClock(sql),

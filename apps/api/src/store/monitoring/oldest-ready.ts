@@ -9,7 +9,7 @@ import { secondMs } from '../../shared/time.js';
 import { fromParked } from '../claim/lanes.js';
 import { fromMainLane, isDue, positionColumns } from '../claim/ready-index.js';
 import { selectEach } from '../sql/statements.js';
-import { type ParkedTask, readLaneFronts, waitStartMsOf } from './lane-fronts.js';
+import { type ParkedTask, readLaneFronts, waitStartMsOf } from './parked-tasks.js';
 
 /**
  * Read limits for an index range that is too large to scan: the tasks at each end, and at each sample point between.

@@ -5,7 +5,7 @@ import { batchesWithin, groupBy, indexBy } from '../../shared/collections.js';
 import { minuteMs } from '../../shared/time.js';
 import type { BlockingRetry } from './blocking-retries.js';
 import type { QueueNumbers } from './installation-numbers.js';
-import { sampleParked } from './lane-fronts.js';
+import { sampleParked } from './parked-tasks.js';
 import type { LeaseFacts } from './long-leases.js';
 import { memberColumns, type MemberRow, type WaitingWalk } from './overdue-members.js';
 import { type KeyRestriction, readRestrictionsOfTasks } from './overrides/overridden-tasks.js';

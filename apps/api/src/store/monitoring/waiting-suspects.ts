@@ -8,7 +8,7 @@ import { groupBy, idsOf } from '../../shared/collections.js';
 import { fromFirstReady, positionColumns, positionOf, type PositionRow } from '../claim/ready-index.js';
 import { idValues } from '../sql/key-lists.js';
 import { isSuspect, pushHolderOf, pushWorkerPrefix, runsIsolated } from '../claim/suspects.js';
-import { sampleParked } from './lane-fronts.js';
+import { sampleParked } from './parked-tasks.js';
 
 /** Row limits for reading a queue's ready tasks, the suspects that its workers are running, and `suspect_holders`. */
 const most = { ready: 1_000, held: 1_000, holders: 10_000 } as const;
@@ -78,9 +78,25 @@ const readFirstSuspects = async (sql: Sql, queueId: number): Promise<ReadySuspec
   return await readSuspects(sql, idsOf([...main.map(positionOf), ...parked.tasks].sort(comparePositions)));
 };
 
-/** Finds the first ready tasks in the main lane that are not suspects. A dequeue takes these when it skips suspects. */
-export const findFirstUnsuspected = (sql: Sql, queueId: number, count: number): Promise<{ id: string }[]> =>
-  sql.rows<{ id: string }>(selectFirstUnsuspected, [queueId, most.ready + count, count]);
+/**
+ * Finds the first ready tasks that are not suspects, in the main lane and in the lanes that have suspects. A dequeue
+ * takes these when it skips suspects.
+ */
+export const findFirstUnsuspected = async (
+  sql: Sql,
+  queueId: number,
+  count: number,
+): Promise<{ id: string }[]> => {
+  const [main, { tasks }] = await Promise.all([
+    sql.rows<{ id: string }>(selectFirstUnsuspected, [queueId, most.ready + count, count]),
+    sampleParked(sql, [queueId], most.ready + count),
+  ]);
+  const suspects = new Set(idsOf(await readSuspects(sql, idsOf(tasks))));
+  const behind = [...groupBy(tasks, ({ limitKey }) => limitKey).values()]
+    .filter((ofKey) => ofKey.some(({ id }) => suspects.has(id)))
+    .flatMap((ofKey) => ofKey.filter(({ id }) => !suspects.has(id)).slice(0, count));
+  return [...main, ...behind];
+};
 
 const readHeld = async (sql: Sql, queueId: number): Promise<HeldSuspect[]> => {
   const rows = await sql.rows<{

@@ -11,7 +11,7 @@ import {
   positionOf,
   type PositionRow,
 } from '../claim/ready-index.js';
-import { readLaneFronts } from '../monitoring/lane-fronts.js';
+import { readLaneFronts } from '../monitoring/parked-tasks.js';
 import { readRestrictedKeys } from '../monitoring/overrides/restricted-keys.js';
 import type { QueueRecord } from '../queues/queues.js';
 import { textOrNull } from '../sql/column-values.js';

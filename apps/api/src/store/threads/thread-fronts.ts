@@ -7,7 +7,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { batchesWithin, groupBy } from '../../shared/collections.js';
 import { hourMs } from '../../shared/time.js';
 import { finishedState } from '../tasks/finished-tasks.js';
-import { sampleParked } from '../monitoring/lane-fronts.js';
+import { sampleParked } from '../monitoring/parked-tasks.js';
 import { waitStart } from '../monitoring/overdue-members.js';
 import { fromFirstReady, fromMainLane } from '../claim/ready-index.js';
 import { msOrNull } from '../sql/column-values.js';

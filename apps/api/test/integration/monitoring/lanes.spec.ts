@@ -7,7 +7,7 @@ import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
 import { Database } from '../../../src/database/database.js';
 import type { Sql } from '../../../src/database/pipelined-session.js';
 import { readInstallationNumbers } from '../../../src/store/monitoring/installation-numbers.js';
-import { sampleParked } from '../../../src/store/monitoring/lane-fronts.js';
+import { sampleParked } from '../../../src/store/monitoring/parked-tasks.js';
 import { readOldestReady } from '../../../src/store/monitoring/oldest-ready.js';
 import { problemReadsOf } from '../../support/problem-reads.js';
 import { countReads } from '../../support/query-plan.js';
@@ -112,6 +112,23 @@ describe('The oldest ready task', () => {
     expect(await minutesWaited(1_500)).toBe(9);
   });
 
+  it('is found if it starves behind an urgent task of its key, among many lanes', async () => {
+    const { add, minutesWaited } = await setUpQueue();
+    await add(1_000, "CONCAT('k', n)", { minutes: 2, priority: 1 });
+    await add(1, "'z'", { minutes: 1, priority: 1 });
+    await add(1, "'z'", { minutes: 9, priority: 9 });
+    await byHand(spool, "UPDATE lanes SET place = IF(lane = 'z', 1, 2)");
+    expect(await minutesWaited(1_500)).toBe(9);
+  });
+
+  it('is found behind new tasks with a time in the past, in several lanes', async () => {
+    const { id, add, minutesWaited } = await setUpQueue();
+    await add(5, "CONCAT('k', n)", { minutes: 600 });
+    await byHand(spool, 'UPDATE tasks SET enqueued_at = NOW(3) WHERE queue_id = ?', [id]);
+    await add(1, "'k4'", { minutes: 9 });
+    expect(await minutesWaited(200)).toBe(9);
+  });
+
   it('is not made up from the row of an empty lane', async () => {
     const { id, add, minutesWaited } = await setUpQueue();
     await add(1, "'a'");
@@ -166,6 +183,17 @@ describe('The problems of a queue with keys', () => {
     expect(await problemsOf(queue)).toContainEqual(
       expect.objectContaining({ numbers: expect.objectContaining({ suspects: 2 }) }),
     );
+  });
+
+  it('leave the tasks behind the suspects of a lane among the next tasks', async () => {
+    const { queue, id, add } = await setUpQueue();
+    await here.enqueue(queue, { limitKey: 'a', priority: 0 });
+    await add(150, "'a'");
+    await byHand(spool, 'UPDATE tasks SET lapses = 9 WHERE queue_id = ?', [id]);
+    await here.dequeue(queue, { max: 1 });
+    const { id: fresh } = await here.enqueue(queue, { limitKey: 'a' });
+    const { body } = await spool.call('GET', `/v1/queues/${queue}/next?limit=5`);
+    expect(body.items).toMatchObject([{ id: fresh }]);
   });
 
   it('count the tasks behind a parked head, among over 1,000 future tasks', async () => {

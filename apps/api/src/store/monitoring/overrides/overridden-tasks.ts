@@ -19,7 +19,7 @@ import type { QueueRecord } from '../../queues/queues.js';
 import { textOrNull } from '../../sql/column-values.js';
 import { idValues } from '../../sql/key-lists.js';
 import { selectEach } from '../../sql/statements.js';
-import { readLaneFronts, waitStartMsOf } from '../lane-fronts.js';
+import { readLaneFronts, waitStartMsOf } from '../parked-tasks.js';
 import { type KeyUsage, readKeyUsages } from './key-rooms.js';
 import { mostTasks, type ReadyKeys } from './ready-keys.js';
 import {

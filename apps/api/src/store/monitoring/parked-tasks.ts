@@ -43,6 +43,9 @@ const selectLanes = (condition: string): string => `
     WHERE queue_id = ? ${condition} ORDER BY ${positionColumns} LIMIT ?)`;
 const selectFirstLanes = selectLanes('');
 const selectLanesOfPriority = selectLanes('AND ready_priority = ?');
+const selectLongestOpen = `
+  (SELECT queue_id, lane, ready_priority, ready_at FROM lanes FORCE INDEX (lanes_in_ring)
+    WHERE queue_id = ? AND wait_rate = '' AND wait_until_ms = 0 AND ready_priority = ? ORDER BY place, lane LIMIT ?)`;
 
 const taskColumns = 't.queue_id, t.lane, t.ready_priority, t.ready_at, t.id, t.enqueued_at, t.thread_key';
 const laneTable = rowTable({ queue: 'BIGINT', hex: 'VARCHAR(510) CHARACTER SET ascii', priority: 'BIGINT' });
@@ -145,15 +148,16 @@ export const readLaneFronts = async (
     selectFirstLanes,
     queueIds.map((id) => [id, page]),
   );
-  // The lanes of urgent tasks must not hide those of tasks that starve.
-  const byPriority = await selectEach<LaneRow>(
-    sql,
-    selectLanesOfPriority,
-    lastOfFullPages(first, (row) => `${row.queue_id}`).flatMap((row) =>
-      priorities.map((priority) => [row.queue_id, priority, page]),
-    ),
+  // Urgent tasks must not hide those that starve. Such a task has a lane of its priority, or it keeps the lane of
+  // more urgent tasks open.
+  const pages = lastOfFullPages(first, (row) => `${row.queue_id}`).flatMap((row) =>
+    priorities.map((priority) => [row.queue_id, priority, page]),
   );
-  const fronts = await readUnseen([...first, ...byPriority]);
+  const [byPriority, longestOpen] = await Promise.all([
+    selectEach<LaneRow>(sql, selectLanesOfPriority, pages),
+    selectEach<LaneRow>(sql, selectLongestOpen, pages),
+  ]);
+  const fronts = await readUnseen([...first, ...byPriority, ...longestOpen]);
   const byQueue = groupBy(fronts, ({ queueId }) => queueId);
   const open = lastOfFullPages(byPriority, (row) => `${row.queue_id} ${row.ready_priority}`).filter((row) =>
     (byQueue.get(row.queue_id) ?? []).every((task) => row.ready_at.getTime() < waitStartMsOf(task)),
