@@ -91,9 +91,9 @@ describe('A backlog', () => {
       await enqueueOld(queue, 11, 6);
       await here.takeOne(queue);
       const [problem] = await problemsOf(queue);
-      expect(problem).toMatchObject({ limitKey: 'acme', numbers: { backlog: 41, keyBacklog: 30 } });
-      expect(problem.message).toMatch(/41 tasks wait.* Key acme has 30 of the tasks\.$/);
-      await enqueueOld(queue, 19, 6, { limitKey: 'other' });
+      expect(problem).toMatchObject({ limitKey: 'acme', numbers: { backlog: 41, keyBacklog: 31 } });
+      expect(problem.message).toMatch(/41 tasks wait.* Key acme has 31 of the tasks\.$/);
+      await enqueueOld(queue, 21, 6, { limitKey: 'other' });
       expect((await problemsOf(queue))[0]).not.toHaveProperty('limitKey');
     },
   );

@@ -215,18 +215,13 @@ describe('A key with its own limits', () => {
   });
 });
 
-/** Parks the tasks of the key `a`, as a claim does when the key has no room. */
-const park = async (queue: string, types?: string[]) => {
-  await change(queue, 'pause');
-  expect(await here.dequeue(queue, { types })).toEqual([]);
-  await change(queue, 'resume');
-};
 const perHour = (tasks: number, burst: number) => ({ rate: { tasks, perMs: hourMs, burst } });
 
 describe.each(['in the main lane', 'parked'])('A limited key whose tasks are %s @nightly', (place) => {
-  const prepare = async (queue: string, own: object, types?: string[]) => {
+  const prepare = async (queue: string, own: object) => {
     await change(queue, 'set-limits', own);
-    if (place === 'parked') await park(queue, types);
+    // Delayed tasks are in the main lane when they become due.
+    if (place !== 'parked') await byHand(spool, `UPDATE tasks SET lane = '' WHERE ${ofQueue}`, [queue]);
   };
 
   it.each([
