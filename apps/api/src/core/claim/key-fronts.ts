@@ -127,7 +127,9 @@ export class KeyFronts {
   async read(needed: ReadonlyMap<string, number>, filter: ReadyFilter): Promise<void> {
     // Where lanes turn out to have nothing, reading only as many as are needed would take many round trips.
     const isSparse = this.count(({ tasks, hasMore }) => tasks.length === 0 && !hasMore) > fewLanes;
-    const untried = isSparse ? [...this.byKey.values()].filter(({ read, hasMore }) => read === 0 && hasMore) : [];
+    const untried = isSparse
+      ? [...this.byKey.values()].filter(({ read, hasMore }) => read === 0 && hasMore)
+      : [];
     const counts = new Map([...untried.map(({ limitKey }) => [limitKey, 1] as const), ...needed]);
     const reads = [...counts].flatMap(([limitKey, count]) => {
       const front = this.byKey.get(limitKey);
