@@ -96,6 +96,19 @@ describe('The command line: threads', () => {
     expect((await operator.run(['threads', 'release', 'order-7'])).stdout).toBe('order-7 is released.\n');
   });
 
+  it('says which ready tasks come before the head', async () => {
+    const client = makeClient();
+    await client.queues.put('shared', {});
+    const first = await enqueue(client, 'shared', { limitKey: 'acme', payload: 1 });
+    expect(await printed(`tasks explain ${first}`)).toContain('as soon as a worker dequeues');
+    await enqueue(client, 'shared', { limitKey: 'globex', payload: 1 });
+    const head = await enqueue(client, 'shared', { limitKey: 'acme', threadId: 'order-9', payload: 1 });
+
+    const when = 'after 1 earlier task of key acme, in turn with other keys';
+    expect(await printed(`tasks explain ${head}`)).toContain(when);
+    expect(await printed('thread show order-9')).toContain(when);
+  });
+
   it('names the limit that keeps the head waiting, and tells the head from the task behind it', async () => {
     const client = makeClient();
     await client.queues.put('narrow', { limits: { maxInProgress: 1 } });
