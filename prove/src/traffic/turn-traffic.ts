@@ -3,7 +3,11 @@ import { ApiReader } from './clients.js';
 import { KeyedTraffic, type Kind } from './keyed-traffic.js';
 import { quietStage, type Task } from './quiet-traffic.js';
 
-const callsPerQueue = 150;
+const callsPerQueue = 50;
+/** Only small claims show whether a claim goes on where the last one stopped. */
+const claimSizes = [[1], [1, 2, 3], [1, 3, 8, 20]];
+/** With the smaller size, lanes keep closing. With the larger one, parking takes long enough to meet a claim. */
+const delayedSizes = [40, 500];
 const types = ['a', 'b'];
 const typeSets = [undefined, undefined, undefined, ['a'], ['a', 'b']];
 const priorities = [1, 5, 5, 5, 5, 5, 5, 9];
@@ -25,11 +29,12 @@ export class TurnTraffic extends KeyedTraffic {
       return this.enqueue(known, kinds, isDelayed);
     };
     await enqueue(random.pick([1, 100, 700]) ?? 1, random.happens(50));
+    const [sizes = [], delayedSize = 1] = [random.pick(claimSizes), random.pick(delayedSizes)];
     let held: readonly Task[] = [];
     for (let call = 0; call < callsPerQueue && isOpen(); call += 1) {
       if (random.happens(40)) await enqueue(random.between(1, 8), false);
-      if (random.happens(10)) await enqueue(random.between(1, 40), true);
-      const max = random.pick([1, 1, 2, 3, 8, 20]) ?? 1;
+      if (random.happens(10)) await enqueue(random.between(1, delayedSize), true);
+      const max = random.pick(sizes) ?? 1;
       held = await this.take(known, held, { max, types: random.pick(typeSets) });
     }
   }
