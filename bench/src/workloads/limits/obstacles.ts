@@ -61,9 +61,8 @@ const measure = async ({ connection }: Scene, take: () => Promise<unknown>): Pro
   ];
 };
 
-const measureDequeues = async (scene: Scene, types?: string[]): Promise<Reading[]> => {
-  await scene.queue.enqueue(takenCount, () => wanted);
-  return await measure(scene, async () => {
+const measureTakes = (scene: Scene, types?: string[]): Promise<Reading[]> =>
+  measure(scene, async () => {
     for (const endMs = performance.now() + patienceMs; performance.now() < endMs;) {
       const [task] = await scene.queue.dequeue(1, types);
       if (task?.type === wanted.type) return;
@@ -71,6 +70,10 @@ const measureDequeues = async (scene: Scene, types?: string[]): Promise<Reading[
     }
     throw new Error('A task was never handed out.');
   });
+
+const measureDequeues = async (scene: Scene, types?: string[]): Promise<Reading[]> => {
+  await scene.queue.enqueue(takenCount, () => wanted);
+  return await measureTakes(scene, types);
 };
 
 const ofKey = { limit_key: `'${limitKey}'` };
@@ -103,13 +106,13 @@ const cases = {
     await scene.queue.dequeue(1);
     return await measureDequeues(scene);
   },
-  // The dequeues take the parked tasks of the key itself.
+  // The dequeues take the parked tasks of the key itself. Tasks without a key would get every other start.
   resumed: async (scene) => {
     await scene.queue.override('pause', { limitKey });
     await scene.insert({ ...ofKey, lane: ofKey.limit_key, type: `'${wanted.type}'` });
     await scene.queue.dequeue(1);
     await scene.queue.override('resume', { limitKey });
-    return await measureDequeues(scene);
+    return await measureTakes(scene);
   },
   'paused-push': async (scene) => {
     const { side, queue } = scene;
