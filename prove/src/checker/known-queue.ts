@@ -33,6 +33,8 @@ export class KnownQueue {
   constructor(
     readonly name: string,
     private readonly slotsPerKey = Infinity,
+    /** How many tasks one key may start while another waits. Defaults to the oracle's bound. */
+    private readonly startsAhead?: number,
   ) {}
 
   /** Adds tasks in the order of their ids, which the stable sort keeps. */
@@ -59,7 +61,7 @@ export class KnownQueue {
       const startable = this.startable(dequeue, started);
       const seen = this.certainlySeen(startable, dequeue, task);
       const rounds = this.rounds.get(name) ?? noRounds;
-      const fault = faultOf(task, startable, seen, rounds);
+      const fault = faultOf(task, startable, seen, allowedStarts(rounds, seen, this.startsAhead));
       if (fault !== null) return { rule: 'R20', text: `a worker got ${nameOf(task)} ${fault}` };
       this.rounds.set(name, afterStart(rounds, seen, task));
       this.ready = this.ready.filter((one) => one !== task);
@@ -88,13 +90,14 @@ const faultOf = (
   task: KnownTask,
   startable: readonly KnownTask[],
   seen: readonly KnownTask[],
-  rounds: Rounds,
+  allowed: readonly KnownTask[],
 ): string | null => {
   const [urgent] = startable;
   if (urgent === undefined || !startable.includes(task)) return 'against its types or the slots of its key';
   if (urgent.priority < task.priority) return `before the more urgent ${nameOf(urgent)}`;
   const first = seen.find(({ limitKey }) => limitKey === task.limitKey) ?? task;
   if (first !== task) return `before the earlier ${nameOf(first)}`;
-  const allowed = allowedStarts(rounds, seen);
-  return allowed.includes(task) ? null : `out of turn, in place of ${allowed.map(nameOf).join(' or ')}`;
+  return allowed.includes(task)
+    ? null
+    : `out of turn, in place of ${allowed.slice(0, 3).map(nameOf).join(' or ')}`;
 };

@@ -402,9 +402,17 @@ export const featureControls: readonly Control[] = [
     workload: 'turns',
   },
   {
-    name: 'a claim skips an urgent task that is being parked',
-    layers: wrongApi('core/claim/key-lanes.js', 'if (unparked.length === 0 ||', 'if (true ||'),
-    reason: /^R20: .* before the more urgent/,
+    name: 'a claim skips the tasks that a slow job is parking',
+    layers: [
+      {
+        name: 'the wait for the job',
+        edits: [
+          api('core/claim/key-lanes.js', 'if (unparked.length === 0 ||', 'if (true ||'),
+          api('features/leases/park-backlogs.job.js', 'await admit({', 'await pause(300); await admit({'),
+        ],
+      },
+    ],
+    reason: /^R20: .* before the (more urgent|earlier)/,
     trouble: 'none',
     workload: 'turns',
     needsMinutes: true,

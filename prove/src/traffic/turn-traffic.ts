@@ -6,8 +6,13 @@ import { quietStage, type Task } from './quiet-traffic.js';
 const callsPerQueue = 50;
 /** Only small claims show whether a claim goes on where the last one stopped. */
 const claimSizes = [[1], [1, 2, 3], [1, 3, 8, 20]];
-/** With the smaller size, lanes keep closing. With the larger one, parking takes long enough to meet a claim. */
-const delayedSizes = [40, 500];
+/** With the smaller sizes, lanes keep closing. With the largest, parking takes long enough to meet a claim. */
+const delayedSizes = [0, 40, 500];
+/**
+ * A key can miss the round in which it gets ready. With delayed tasks, it can also miss the round in which it is parked,
+ * and a key with tasks both in its lane and in the main lane can start twice in a round.
+ */
+const startsAhead = { inLanes: 2, withDelayed: 6 };
 const types = ['a', 'b'];
 const typeSets = [undefined, undefined, undefined, ['a'], ['a', 'b']];
 const priorities = [1, 5, 5, 5, 5, 5, 5, 9];
@@ -22,18 +27,19 @@ export class TurnTraffic extends KeyedTraffic {
   protected override async runQueue(queue: string, isOpen: () => boolean): Promise<void> {
     const { random } = this;
     await new ApiReader(this.installation).putQueue(queue, { keepaliveTimeoutMs: 600_000 });
-    const known = new KnownQueue(queue);
+    const [sizes = [], delayedSize = 0] = [random.pick(claimSizes), random.pick(delayedSizes)];
+    const hasDelayed = delayedSize > 0;
+    const known = new KnownQueue(queue, Infinity, hasDelayed ? startsAhead.withDelayed : startsAhead.inLanes);
     const percentWithoutKey = random.pick([0, 5, 40]) ?? 0;
     const enqueue = (length: number, isDelayed: boolean): Promise<void> => {
       const kinds = Array.from({ length }, () => this.drawKind(percentWithoutKey));
       return this.enqueue(known, kinds, isDelayed);
     };
-    await enqueue(random.pick([1, 100, 700]) ?? 1, random.happens(50));
-    const [sizes = [], delayedSize = 1] = [random.pick(claimSizes), random.pick(delayedSizes)];
+    await enqueue(random.pick([1, 100, 700]) ?? 1, hasDelayed && random.happens(50));
     let held: readonly Task[] = [];
     for (let call = 0; call < callsPerQueue && isOpen(); call += 1) {
       if (random.happens(40)) await enqueue(random.between(1, 8), false);
-      if (random.happens(10)) await enqueue(random.between(1, delayedSize), true);
+      if (hasDelayed && random.happens(10)) await enqueue(random.between(1, delayedSize), true);
       const max = random.pick(sizes) ?? 1;
       held = await this.take(known, held, { max, types: random.pick(typeSets) });
     }
