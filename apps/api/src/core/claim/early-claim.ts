@@ -76,7 +76,10 @@ export class EarlyClaim implements EarlyChoice {
     const decisions = new Map<ClaimGroup, Decision>();
     for (const group of groups) {
       const queue = queues.find(({ name }) => name === group.queueName);
-      const wasRead = group.requests.length === 0 || this.queues.some(({ id }) => id === queue?.id);
+      // The read has left out the lanes if the queue got its first key after it was cached.
+      const wasRead =
+        group.requests.length === 0 ||
+        this.queues.some(({ id, mayHaveLanes }) => id === queue?.id && mayHaveLanes === queue.mayHaveLanes);
       if (queue === undefined || !wasRead) return new Set();
       const left = ready.filter(({ id, queueId }) => queueId === queue.id && !ids.has(id));
       const decision = await chooseUnwritten(transaction, group, { queue, nowMs }, left);

@@ -300,3 +300,15 @@ describe("An exchange for a thread's next task", () => {
     );
   });
 });
+
+it('R20: an exchange finds the first task with a key, which another replica has enqueued', async () => {
+  const queue = await makeQueue();
+  await here.enqueueBatch(queue, [{ threadId: 'a' }, { threadId: 'a' }]);
+  const held = await here.dequeue(queue, { max: 10 });
+  const urgent = await elsewhere.enqueue(queue, { limitKey: 'k', priority: 0 });
+  const { tasks } = await here.exchange(queue, {
+    complete: leasesOf(held),
+    dequeue: { workerId: 'w', max: 1 },
+  });
+  expect(idsOf(tasks)).toEqual([urgent.id]);
+});
