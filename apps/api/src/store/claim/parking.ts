@@ -17,6 +17,8 @@ const selectUnparked = `
   SELECT /* scan: the tasks without a key are passed over */ ${positionColumns}, payload_bytes ${fromMainLane}
     AND ready_at >= NOW(3) - INTERVAL ? SECOND AND ready_at <= NOW(3) AND limit_key IS NOT NULL AND ${isAfterPosition}
   ORDER BY ${positionColumns} LIMIT ?`;
+const selectStillUnparked =
+  "SELECT /* any order */ id FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (?) AND lane = ''";
 const lockForParking = `
   SELECT /* any order */ ${positionColumns}, limit_key, NOW(3) AS now FROM tasks FORCE INDEX (PRIMARY)
   WHERE id IN (?) AND queue_id = ? AND ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
@@ -53,7 +55,10 @@ export interface ParkedTask extends ReadyPosition {
 /** Parks those of the tasks that are still ready and not locked. The caller must add them to its `ChangedLanes`. */
 export const parkTasks = async (sql: Sql, queueId: number, ids: readonly string[]): Promise<ParkedTask[]> => {
   type Row = PositionRow & { limit_key: Buffer; now: Date };
-  const rows = await sql.rows<Row>(lockForParking, [idValues(ids), queueId]);
+  // Another replica may have parked the same tasks. Claims skip a locked task in a lane, which would break its order.
+  const unparked = await sql.rows<{ id: string }>(selectStillUnparked, [idValues(ids)]);
+  if (unparked.length === 0) return [];
+  const rows = await sql.rows<Row>(lockForParking, [idValues(idsOf(unparked)), queueId]);
   if (rows.length > 0) sql.defer(parkById, [idValues(idsOf(rows))]);
   return rows.map((row) => ({
     limitKey: row.limit_key.toString('utf8'),

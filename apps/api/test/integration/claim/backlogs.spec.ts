@@ -18,6 +18,7 @@ import { TypeFilter } from '../../../src/core/claim/type-filter.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
 import { Database } from '../../../src/database/database.js';
 import { maxParkedBytes, ParkBacklogs } from '../../../src/features/leases/park-backlogs.job.js';
+import { parkTasks } from '../../../src/store/claim/parking.js';
 import { firstPosition } from '../../../src/store/claim/ready-index.js';
 import { selectRange } from '../../../src/store/claim/ready-ranges.js';
 import { ReadyReader } from '../../../src/store/claim/ready-reader.js';
@@ -340,5 +341,16 @@ describe('A search in the lane of a key', () => {
     const request = await searchOf(queue, 1, { types: new TypeFilter(typesOf(count)) });
     const statements = countStatements(spool.database, /tasks_by_type/);
     expect([(await search({ ...request, lane: 'a' })).ids, statements()]).toEqual([[id], 0]);
+  });
+});
+
+it('R20: the job locks no task that another replica has parked, because claims would skip it', async () => {
+  const queue = await here.makeQueue();
+  const first = await here.enqueue(queue, { limitKey: 'a' });
+  expect(await countParked(queue)).toBe(1);
+  const queueId = await idOf(queue);
+  await spool.application.app.get(TaskTransactions).run({ kind: 'other' }, async ({ sql }) => {
+    await parkTasks(sql, queueId, [first.id]);
+    expect(idsOf(await elsewhere.dequeue(queue))).toEqual([first.id]);
   });
 });
