@@ -44,6 +44,11 @@ describe('The order of a queue with one caller', () => {
     expect(take([1])).toMatch(/was paused/);
   });
 
+  it('lets tasks without a key go first only while the queue may have no lane', () => {
+    expect(queueOf('--a', { delayedIds: [3] }).take([1, 2, 3])).toBeUndefined();
+    expect(queueOf('--ab', { delayedIds: [3] }).take([1, 2, 3])).toMatch(/out of turn/);
+  });
+
   it('counts the rounds of each replica apart', () => {
     const { take } = queueOf('---a');
     expect([take([1]), take([2], { replica: 1 })]).toEqual([undefined, undefined]);

@@ -53,6 +53,7 @@ export class KnownQueue {
     const { replica, types, ids, max } = dequeue;
     const name = JSON.stringify([replica, types?.toSorted()]);
     const started: KnownTask[] = [];
+    const isDealt = this.isDealt(dequeue);
     for (const id of ids) {
       const task = this.ready.find((one) => one.id === id);
       if (task === undefined) return { rule: 'R2', text: `task ${id} was handed out, and was not ready` };
@@ -60,16 +61,24 @@ export class KnownQueue {
         return { rule: 'L10', text: `task ${id} was handed out while the key ${task.limitKey} was paused` };
       const startable = this.startable(dequeue, started);
       const seen = this.certainlySeen(startable, dequeue, task);
-      const rounds = this.rounds.get(name) ?? noRounds;
+      const rounds = (isDealt ? this.rounds.get(name) : undefined) ?? noRounds;
       const fault = faultOf(task, startable, seen, allowedStarts(rounds, seen, this.startsAhead));
       if (fault !== null) return { rule: 'R20', text: `a worker got ${nameOf(task)} ${fault}` };
-      this.rounds.set(name, afterStart(rounds, seen, task));
+      this.rounds.set(name, isDealt ? afterStart(rounds, seen, task) : noRounds);
       this.ready = this.ready.filter((one) => one !== task);
       started.push(task);
     }
     const [left] = ids.length < max ? this.startable(dequeue, started) : [];
     if (left === undefined) return null;
     return { rule: 'R20', text: `a worker got ${ids.length} of ${max} tasks, and not ${nameOf(left)}` };
+  }
+
+  /** While a queue has no lane, a claim takes the first tasks without a key before it deals. */
+  private isDealt({ startedAtMs }: Dequeue): boolean {
+    return (
+      this.ready.every(({ limitKey }) => limitKey !== null) ||
+      this.ready.some((task) => task.limitKey !== null && task.mayBeMissedUntilMs < startedAtMs)
+    );
   }
 
   private startable({ types }: Dequeue, started: readonly KnownTask[]): KnownTask[] {

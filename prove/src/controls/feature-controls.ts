@@ -390,7 +390,7 @@ export const featureControls: readonly Control[] = [
   {
     name: 'each claim begins a round with the first key',
     layers: wrongEngine('ring.js', 'if (isInRound(round, key))', 'if (false)'),
-    reason: /^R20: .* out of turn/,
+    reason: /^R20: a worker got task \d+ \((?!no key).* out of turn, in place of task \d+ \((?!no key)/,
     trouble: 'none',
     workload: 'turns',
   },
