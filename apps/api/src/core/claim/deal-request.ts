@@ -1,4 +1,4 @@
-import type { Keyed } from '@spool/thread-engine';
+import type { Keyed, ReadyPosition } from '@spool/thread-engine';
 import type { Lane, RingPosition } from '../../store/claim/lanes.js';
 import type { WantedTypes } from '../../store/claim/ready-index.js';
 import type { ReplicaCache } from '../replica/replica-cache.js';
@@ -15,6 +15,8 @@ export interface DealRequest extends QueueRoom {
   readonly taken: readonly (Keyed & { readonly id: string })[];
   /** The lanes that the caller's transaction has filled. */
   readonly filled: readonly RingPosition[];
+  /** Returns the tasks that other claims of this replica have locked. */
+  readonly findLocked: () => readonly (Keyed & ReadyPosition)[];
   /** Whether the caller's transaction also serves other queues or types. */
   readonly isShared: boolean;
   /** Called before a read that can take long. Throws in a shared transaction. */

@@ -5,6 +5,7 @@
  * reads more: of the main lane, of the ring, or of single lanes. It ends when it has read all that was dealt.
  */
 import { deal, type Dealt, type KeyBacklog } from '@spool/thread-engine';
+import { groupBy } from '../../shared/collections.js';
 import type { FoundEntry, ReadyFilter } from '../../store/claim/ready-ranges.js';
 import type { DealRequest } from './deal-request.js';
 import { KeyFronts } from './key-fronts.js';
@@ -77,7 +78,13 @@ export class Dealing {
     const needed = new Map<string, number>();
     for (const { key } of unread)
       if (key !== null) needed.set(key.limitKey, (needed.get(key.limitKey) ?? 0) + 1);
-    await this.keys.read(needed, filter);
+    const locked = this.request.findLocked();
+    for (const { id } of locked) this.skippedIds.add(id);
+    await this.keys.read(
+      needed,
+      groupBy(locked, ({ limitKey }) => limitKey),
+      filter,
+    );
   }
 
   private countRead(): void {

@@ -1,10 +1,11 @@
 /** Reads the ring of lanes from the replica's cursor, and the first tasks of those lanes, for a deal (`dealing.ts`). */
 import { comparePositions, type KeyBacklog, type ReadyPosition, splitRank } from '@spool/thread-engine';
-import { groupBy, indexBy } from '../../shared/collections.js';
-import { maxFrontEntries } from '../../store/claim/lane-fronts.js';
+import { groupBy, idsOf, indexBy } from '../../shared/collections.js';
+import { maxFront } from '../../store/claim/lane-fronts.js';
 import { type Lane, ringFront, type RingPosition } from '../../store/claim/lanes.js';
 import { firstPosition } from '../../store/claim/ready-index.js';
 import type { FoundEntry, ReadyFilter } from '../../store/claim/ready-ranges.js';
+import type { RingState } from '../replica/ring-states.js';
 import type { DealRequest } from './deal-request.js';
 import { lanesPerPage, openLanes, readLanes, type LanePage } from './open-lanes.js';
 import { admit } from './rooms.js';
@@ -14,26 +15,31 @@ const spareLanes = 10;
 const fewLanes = 3;
 
 /** What a deal knows of one key's lane. */
-export interface KeyFront extends RingPosition {
+export class KeyFront implements RingPosition {
   /** Undefined until the walk through the ring has reached the lane. */
-  readonly row?: Lane;
-  /** The tasks that were read, and that match the deal's filter. */
-  tasks: FoundEntry[];
-  /** How many tasks were read in all, and the last of them. */
-  read: number;
-  after: ReadyPosition;
-  hasMore: boolean;
+  row: Lane | undefined;
+  /** The tasks that were read and match the deal's filter, in queue order. */
+  tasks: FoundEntry[] = [];
+  isRead = false;
+  /** The last task that was read. */
+  after = firstPosition;
+  hasMore = true;
   /** Whether the lane may have tasks that the deal's filter leaves out. */
-  isFiltered: boolean;
+  isFiltered = false;
+
+  constructor(
+    readonly limitKey: string,
+    public place: number,
+    public priority: number,
+  ) {}
 }
 
-const unread = (): Omit<KeyFront, keyof RingPosition> => ({
-  tasks: [],
-  read: 0,
-  after: firstPosition,
-  hasMore: true,
-  isFiltered: false,
-});
+interface LaneRead {
+  readonly count: number;
+  /** Whether many other lanes are read too. */
+  readonly isMany: boolean;
+  readonly locked: readonly ReadyPosition[];
+}
 
 export class KeyFronts {
   readonly byKey = new Map<string, KeyFront>();
@@ -43,36 +49,40 @@ export class KeyFronts {
   frontier: RingPosition | undefined = ringFront;
   private walk: AsyncGenerator<Lane[]> | undefined;
   private hasMetOtherTypes = false;
+  private readonly state: RingState;
   private readonly takenByKey: ReadonlyMap<string | null, readonly unknown[]>;
 
   constructor(
     private readonly request: DealRequest,
     private readonly skippedIds: ReadonlySet<string>,
   ) {
+    this.state = request.cache.rings.of(request.queue.id, request.types);
     this.takenByKey = groupBy(request.taken, ({ limitKey }) => limitKey);
-    for (const lane of request.filled) this.byKey.set(lane.limitKey, { ...lane, ...unread() });
+    for (const lane of request.filled) this.frontOf(lane);
   }
 
   /** Sends the first reads of the ring at once, so that they share a packet with the caller's read of the main lane. */
   async start(): Promise<void> {
-    const { request } = this;
-    const { cache, queue, types, room, wanted, onPage } = request;
-    const state = cache.rings.of(queue.id, types);
+    const { request, state } = this;
+    const { types, room, wanted, onPage } = request;
     const entries = Math.max(wanted + spareLanes, room.dependsOnKeys ? lanesPerPage.first : 0);
     const { cursor, longPriority: priority = -1 } = state;
     const round = cursor.get(priority);
-    // In a long ring, the first page only has to show the most urgent priority.
-    const [front, ahead] = await Promise.all([
-      readLanes(request, ringFront, round === undefined || room.dependsOnKeys ? entries : 1),
+    // The start of a long ring has the deleted rows of all lanes that were closed lately, so it is read only when needed.
+    const only = round === undefined || room.dependsOnKeys ? {} : { beforePriority: priority };
+    const [first, ahead] = await Promise.all([
+      readLanes(request, ringFront, entries, only),
       round && readLanes(request, { priority, ...round.after }, entries),
       admit(request, request.filled),
     ]);
-    const isLong = ({ lanes }: LanePage): boolean => lanes.length >= entries;
-    state.longPriority = isLong(front) || (ahead && isLong(ahead)) ? front.lanes[0]?.priority : undefined;
+    const isPartial = only.beforePriority !== undefined;
+    const front = isPartial ? await afterUrgent(request, first, priority, entries) : first;
+    const isLong = front.unreadPriority === undefined ? front.hasMore : ahead?.hasMore === true;
+    state.longPriority = isLong ? (front.unreadPriority ?? front.lanes[0]?.priority) : undefined;
     this.walk = openLanes(request, front, wanted, {
       types,
       ring: { cursor, entries, ahead },
-      countRead: () => this.count(({ read, hasMore }) => read > 0 || !hasMore),
+      countRead: () => this.count(({ isRead, hasMore }) => isRead || !hasMore),
       countFound: () => this.count(({ tasks }) => tasks.length > 0),
       onPage: (lanes) => {
         this.hasRefused ||= lanes.some(({ limitKey }) => room.ofKey(limitKey) === 0);
@@ -87,15 +97,10 @@ export class KeyFronts {
     const rows = next?.done === false ? next.value : [];
     this.frontier = rows.at(-1);
     for (const row of rows) {
-      const { limitKey, place, priority } = row;
-      const known = this.byKey.get(limitKey) ?? { priority, ...unread() };
-      this.byKey.set(limitKey, {
-        ...known,
-        limitKey,
-        place,
-        priority: Math.min(priority, known.priority),
-        row,
-      });
+      const front = this.frontOf(row);
+      front.row = row;
+      front.place = row.place;
+      front.priority = Math.min(front.priority, row.priority);
     }
   }
 
@@ -105,8 +110,7 @@ export class KeyFronts {
     for (const [limitKey, [first = firstPosition]] of inMainLane) {
       if (this.byKey.has(limitKey)) continue;
       // The key may have a lane that the walk has not reached. Without one, it stands at the start of the ring.
-      const hasMore = this.frontier !== undefined;
-      this.byKey.set(limitKey, { limitKey, place: 0, priority: priorityOf(first), ...unread(), hasMore });
+      this.frontOf({ limitKey, place: 0, priority: priorityOf(first) }).hasMore = this.frontier !== undefined;
     }
     return [...this.byKey.values()].flatMap((front) => {
       const { limitKey, place, hasMore } = front;
@@ -123,49 +127,73 @@ export class KeyFronts {
     });
   }
 
-  /** Reads further tasks of these lanes. One task more than is needed tells whether the claim empties its lane. */
-  async read(needed: ReadonlyMap<string, number>, filter: ReadyFilter): Promise<void> {
+  /** Reads further tasks of these lanes. `locked` has the tasks that are known to be locked, by limit key. */
+  async read(
+    needed: ReadonlyMap<string, number>,
+    locked: ReadonlyMap<string | null, readonly ReadyPosition[]>,
+    filter: ReadyFilter,
+  ): Promise<void> {
     // Where lanes turn out to have nothing, reading only as many as are needed would take many round trips.
     const isSparse = this.count(({ tasks, hasMore }) => tasks.length === 0 && !hasMore) > fewLanes;
     const untried = isSparse
-      ? [...this.byKey.values()].filter(({ read, hasMore }) => read === 0 && hasMore)
+      ? [...this.byKey.values()].filter(({ isRead, hasMore }) => !isRead && hasMore)
       : [];
     const counts = new Map([...untried.map(({ limitKey }) => [limitKey, 1] as const), ...needed]);
-    const reads = [...counts].flatMap(([limitKey, count]) => {
+    const isMany = counts.size > fewLanes;
+    const reads = Array.from(counts, async ([limitKey, count]) => {
       const front = this.byKey.get(limitKey);
-      if (front === undefined) return [];
-      // A lane may begin with thousands of locked or expired tasks, so the reads grow with what was skipped.
-      const skipped = front.tasks.filter(({ id }) => this.skippedIds.has(id)).length;
-      return { front, entries: count + skipped + 1 };
+      if (front !== undefined)
+        await this.readLane(front, { count, isMany, locked: locked.get(limitKey) ?? [] }, filter);
     });
-    await Promise.all(reads.map(({ front, entries }) => this.readLane(front, entries, filter, reads.length)));
+    await Promise.all(reads);
   }
 
+  /** One task more than is needed tells whether the claim empties the lane. Among long lanes, that lookup is left out. */
   private async readLane(
     front: KeyFront,
-    entries: number,
+    { count, isMany, locked }: LaneRead,
     filter: ReadyFilter,
-    lanes: number,
   ): Promise<void> {
     const { reader, queue, cache, types } = this.request;
-    const { limitKey, read } = front;
+    const { limitKey, isRead, tasks } = front;
     const { isPurgeBehind } = cache.bookmarks;
     // Most callers accept every task of their queue, and only a read without a filter can show that a lane is empty.
     const isPlain = !this.hasMetOtherTypes && !front.isFiltered && filter.skipsSuspects !== true;
-    const isLookup = isPlain && lanes > fewLanes && read + entries <= maxFrontEntries && !isPurgeBehind;
-    const after = read === 0 && isPurgeBehind ? this.startOf(front) : front.after;
-    const range = { queueId: queue.id, lane: limitKey, after, entries };
-    const isWhole = isLookup || (isPlain && read === 0);
+    const excludedIds = idsOf([...tasks, ...locked]);
+    const isLookup =
+      isPlain &&
+      isMany &&
+      !isPurgeBehind &&
+      count < maxFront.entries &&
+      excludedIds.length <= maxFront.excludedIds;
+    const isWhole = isLookup || (isPlain && !isRead);
+    // A lane may begin with thousands of locked or expired tasks, so the reads grow with what was skipped.
+    const skipped = locked.length + tasks.filter(({ id }) => this.skippedIds.has(id)).length;
+    const entries = count + (isLookup ? Number(this.state.hasShortLanes) : skipped + 1);
     const found = await (isLookup
-      ? reader.readFront({ queueId: queue.id, limitKey, entries: read + entries })
-      : reader.search({ ...range, filter: isWhole ? {} : { ...filter, refusedKeys: undefined } }));
-    const matching = found.filter(({ type }) => types?.has(type) ?? true);
+      ? reader.readFront({ queueId: queue.id, limitKey, entries, excludedIds })
+      : reader.search({
+          queueId: queue.id,
+          lane: limitKey,
+          after: !isRead && isPurgeBehind ? this.startOf(front) : front.after,
+          entries,
+          filter: isWhole ? {} : { ...filter, refusedKeys: undefined },
+        }));
+    const matching = types === undefined ? found : found.filter(({ type }) => types.has(type));
     this.hasMetOtherTypes ||= matching.length < found.length;
     front.isFiltered ||= !isWhole || matching.length < found.length;
-    front.tasks = isLookup ? matching : [...front.tasks, ...matching];
-    front.read = isLookup ? found.length : read + found.length;
-    front.hasMore = front.read === read + entries;
+    front.tasks = isRead
+      ? [...indexBy([...tasks, ...matching], ({ id }) => id).values()].sort(comparePositions)
+      : matching;
+    front.isRead = true;
+    front.hasMore = found.length === entries;
     front.after = found.at(-1) ?? front.after;
+  }
+
+  private frontOf({ limitKey, place, priority }: RingPosition): KeyFront {
+    const front = this.byKey.get(limitKey) ?? new KeyFront(limitKey, place, priority);
+    this.byKey.set(limitKey, front);
+    return front;
   }
 
   /** No task of a lane is before its stored position, so a read from there skips deleted entries (ADR 49). */
@@ -179,6 +207,17 @@ export class KeyFronts {
     return [...this.byKey.values()].filter(isCounted).length;
   }
 }
+
+/** The start of the ring, after a read of only the lanes that are more urgent than `priority`. */
+const afterUrgent = (
+  request: DealRequest,
+  urgent: LanePage,
+  priority: number,
+  entries: number,
+): Promise<LanePage> =>
+  urgent.lanes.length > 0
+    ? readLanes(request, ringFront, entries)
+    : Promise.resolve({ ...urgent, hasMore: true, unreadPriority: priority });
 
 const priorityOf = ({ rank }: ReadyPosition): number => splitRank(rank).priority;
 

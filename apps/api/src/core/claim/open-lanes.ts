@@ -1,12 +1,18 @@
 /** Walks through the ring of lanes (see `key-lanes.ts`) without a lock, for deals, the poller and notes. */
 import { isInRound, type Round } from '@spool/thread-engine';
-import { compareInRing, type Lane, type RingPosition, waitRateOf } from '../../store/claim/lanes.js';
+import {
+  compareInRing,
+  type Lane,
+  type LaneStep,
+  type RingPosition,
+  waitRateOf,
+} from '../../store/claim/lanes.js';
 import { type KeySearch, keySearches } from '../../store/claim/parked-keys.js';
 import { firstPosition, type WantedTypes } from '../../store/claim/ready-index.js';
 import type { FoundEntry, ReadyFilter } from '../../store/claim/ready-ranges.js';
 import { admit, type QueueRoom } from './rooms.js';
 
-export const lanesPerPage = { first: 50, later: 1_000, growth: 8 } as const;
+export const lanesPerPage = { first: 50, later: 1_000, growth: 3 } as const;
 
 /** A walk looks early for the lanes of its types once it has read this many lanes in vain, and more are left. */
 const fewLanes = 3;
@@ -18,6 +24,8 @@ export interface LanePage {
   readonly after: RingPosition;
   readonly lanes: readonly Lane[];
   readonly hasMore: boolean;
+  /** Set on a page that stands for the unread start of the ring: no lane is more urgent than this. */
+  readonly unreadPriority?: number;
 }
 
 interface RingWalk {
@@ -45,10 +53,10 @@ export const readLanes = async (
   { reader, queue }: QueueRoom,
   after: RingPosition,
   entries: number,
-  keys?: readonly string[],
+  only: Pick<LaneStep, 'keys' | 'beforePriority'> = {},
 ): Promise<LanePage> => {
-  const step = { queueId: queue.id, after, entries, waitRate: waitRateOf(queue), keys };
-  const lanes = keys?.length === 0 ? [] : await reader.findLanes(step);
+  const step = { queueId: queue.id, after, entries, waitRate: waitRateOf(queue), ...only };
+  const lanes = only.keys?.length === 0 ? [] : await reader.findLanes(step);
   return { after, lanes, hasMore: lanes.length === entries };
 };
 
@@ -88,14 +96,16 @@ const pagesInRing = async function* (
       ? ring.ahead
       : await read(after, ring.entries);
   };
-  for (let start = front; start.lanes[0] !== undefined;) {
-    const { priority } = start.lanes[0];
+  for (let start = front; ;) {
+    const priority = start.unreadPriority ?? start.lanes[0]?.priority;
+    if (priority === undefined) return;
     const round = ring.cursor.get(priority);
     const hasPriority = (lane: Lane): boolean => lane.priority === priority;
     const isAhead = (lane: Lane): boolean =>
       round !== undefined && hasPriority(lane) && isInRound(round, lane);
     if (round !== undefined)
       yield* lanesWhile(await pageAfter(start, { priority, ...round.after }), isAhead, read, ring);
+    if (start.unreadPriority !== undefined) start = await read({ ...start.after, priority }, ring.entries);
     const others = lanesWhile(start, hasPriority, read, ring);
     let next = await others.next();
     for (; next.done !== true; next = await others.next()) yield next.value.filter((lane) => !isAhead(lane));
@@ -129,7 +139,7 @@ export const openLanes = async function* (
   const read: PageReader = async (after, entries) => {
     pages += 1;
     if (types !== undefined && isOftenInVain()) await narrow(isSparse() ? 'complete' : 'thorough');
-    return await readLanes(queueRoom, after, entries, keys && [...keys]);
+    return await readLanes(queueRoom, after, entries, { keys: keys && [...keys] });
   };
   const mayHaveTypes = ({ limitKey }: Lane): boolean => keys?.has(limitKey) ?? true;
   for await (const lanes of pagesInRing(front, read, ring)) {

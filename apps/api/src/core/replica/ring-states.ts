@@ -1,6 +1,6 @@
 import type { RingCursor } from '@spool/thread-engine';
 import { BoundedMap } from '../../shared/collections.js';
-import type { WantedTypes } from '../../store/claim/ready-index.js';
+import type { ReadyTask, WantedTypes } from '../../store/claim/ready-index.js';
 
 const maxStates = 10_000;
 
@@ -9,17 +9,26 @@ export interface RingState {
   readonly cursor: RingCursor;
   /** Whether the last claim met a limit key. The next claim then locks nothing before it has dealt. */
   hasMetKeys: boolean;
+  /** Whether the last claim has reached the end of a lane. */
+  hasShortLanes: boolean;
   /** The most urgent priority in the ring, if the ring did not fit into the last claim's first page. */
   longPriority: number | undefined;
 }
 
 /** A stored cursor would let the claims for one type use up a key's place for all types. A lost one only ends a round. */
 export class RingStates {
+  /** The dealt tasks that each running transaction has locked. Other claims need not try to lock those. */
+  readonly locked = new Map<object, ReadyTask[]>();
   private readonly states = new BoundedMap<string, RingState>(maxStates);
 
   of(queueId: number, types: WantedTypes | undefined): RingState {
     const key = types === undefined ? String(queueId) : `${queueId} ${types.key}`;
-    const state = this.states.get(key) ?? { cursor: new Map(), hasMetKeys: false, longPriority: undefined };
+    const state = this.states.get(key) ?? {
+      cursor: new Map(),
+      hasMetKeys: false,
+      hasShortLanes: true,
+      longPriority: undefined,
+    };
     this.states.set(key, state);
     return state;
   }

@@ -8,7 +8,6 @@ import {
 } from '@spool/contracts';
 import { compareFirstRuns, forecastThread, inheritedPriority, type Proposal } from '@spool/thread-engine';
 import { predictSideEffects } from '../../core/change/side-effects.js';
-import type { ReplicaCache } from '../../core/replica/replica-cache.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -38,7 +37,7 @@ import { type HoldRecord, readHolds } from '../../store/threads/thread-holds.js'
 import { readFirstTokens } from '../../store/dead-tasks/first-runs.js';
 import { hasMemberIn } from '../../store/threads/thread-views.js';
 import { readThreads, threadKeyOf, type ThreadRecord } from '../../store/threads/threads.js';
-import { playDequeue, readNextTasks } from './next-tasks.js';
+import { playDequeue, readNextTasks, type Snapshot } from './next-tasks.js';
 
 const most = limits.lookAheadTasks;
 
@@ -54,7 +53,11 @@ export class ForecastsService {
    */
   next(queueName: string, limit: number, caller: Caller, reads: Reads): Promise<NextTasks> {
     return reads.readSnapshot(async (sql) =>
-      readNextTasks(sql, this.transactions.cache, await findVisibleQueue(sql, caller, queueName), limit),
+      readNextTasks(
+        { sql, cache: this.transactions.cache },
+        await findVisibleQueue(sql, caller, queueName),
+        limit,
+      ),
     );
   }
 
@@ -71,8 +74,8 @@ export class ForecastsService {
         complete,
         threads: copies.map((copy) => playThread(copy, proposalOf(request, copy), nowMs, caller)),
         queues: [
-          ...(await playLimits(sql, this.transactions.cache, request, caller)),
-          ...(await playPriority(sql, this.transactions.cache, request, tasks, copies)),
+          ...(await playLimits({ sql, cache: this.transactions.cache }, request, caller)),
+          ...(await playPriority({ sql, cache: this.transactions.cache }, request, tasks, copies)),
         ],
         sideEffects: await sideEffectsOf(sql, request, tasks, caller),
       };
@@ -302,33 +305,30 @@ const playThread = (
 };
 
 const compareDequeues = async (
-  sql: Sql,
-  cache: ReplicaCache,
+  snapshot: Snapshot,
   before: QueueRecord,
   after: QueueRecord,
   changed: readonly TaskRecord[],
 ) => ({
   queue: before.name,
-  before: idsOf((await playDequeue(sql, cache, before, most)).allowed),
-  after: idsOf((await playDequeue(sql, cache, after, most, changed)).allowed),
+  before: idsOf((await playDequeue(snapshot, before, most)).allowed),
+  after: idsOf((await playDequeue(snapshot, after, most, changed)).allowed),
 });
 
 const playLimits = async (
-  sql: Sql,
-  cache: ReplicaCache,
+  snapshot: Snapshot,
   request: ForecastRequest,
   caller: Caller,
 ): Promise<Forecast['queues']> => {
   if (request.action !== 'limits') return [];
-  const queue = await findVisibleQueue(sql, caller, request.queue ?? '');
+  const queue = await findVisibleQueue(snapshot.sql, caller, request.queue ?? '');
   const configuration = { ...queue.configuration, limits: request.limits ?? {} };
-  return [await compareDequeues(sql, cache, queue, Object.assign({}, queue, { configuration }), [])];
+  return [await compareDequeues(snapshot, queue, Object.assign({}, queue, { configuration }), [])];
 };
 
 /** Predicts how a new priority reorders the ready tasks, including the heads that inherit it (R20, R21). */
 const playPriority = async (
-  sql: Sql,
-  cache: ReplicaCache,
+  snapshot: Snapshot,
   { action, priority }: ForecastRequest,
   tasks: readonly TaskRecord[],
   copies: readonly CopiedThread[],
@@ -340,7 +340,7 @@ const playPriority = async (
   );
   const threads = groupBy(changed, ({ threadKey }) => threadKey);
   const queues = await readQueues(
-    sql,
+    snapshot.sql,
     tasks.map(({ queueId }) => queueId),
   );
   return await Promise.all(
@@ -349,8 +349,7 @@ const playPriority = async (
       const lenders = ({ threadKey }: TaskRecord) =>
         queue.configuration.inheritPriority && threadKey !== null ? (threads.get(threadKey) ?? []) : [];
       return compareDequeues(
-        sql,
-        cache,
+        snapshot,
         queue,
         queue,
         ready.map((task) => ({ ...task, readyPriority: inheritedPriority(task, lenders(task)) })),

@@ -24,6 +24,12 @@ import type { QueueRecord } from '../../store/queues/queues.js';
 import { selectLiveTasks, type TaskRecord } from '../../store/tasks/task-views.js';
 import { readHolds } from '../../store/threads/thread-holds.js';
 
+/** A snapshot of the database, and the replica's memory, which has its place in each ring of lanes. */
+export interface Snapshot {
+  readonly sql: Sql;
+  readonly cache: ReplicaCache;
+}
+
 /** The first ready tasks of a queue in order: those that a dequeue would get now, and those that it would not. */
 interface ReadyLine {
   readonly allowed: readonly TaskRecord[];
@@ -47,8 +53,7 @@ const toLaterResponse = (task: TaskRecord, why: WhyLater): LaterTask => ({
  * to model a proposed change.
  */
 export const playDequeue = async (
-  sql: Sql,
-  cache: ReplicaCache,
+  { sql, cache }: Snapshot,
   queue: QueueRecord,
   max: number,
   changed: readonly TaskRecord[] = [],
@@ -91,7 +96,13 @@ const findFirstReady = async (
   count: number,
 ): Promise<{ readonly ids: string[]; readonly places: ReadonlyMap<string, number> }> => {
   const { reader, queue, room } = queueRoom;
-  const alone = { isShared: false, requireOwnTransaction: () => undefined, taken: [], filled: [] };
+  const alone = {
+    isShared: false,
+    requireOwnTransaction: () => undefined,
+    taken: [],
+    filled: [],
+    findLocked: () => [],
+  };
   const dealing = new Dealing({ ...queueRoom, ...alone, cache, wanted: count, types: undefined });
   const [dealt, inMainLane, behindSuspects, lanes] = await Promise.all([
     dealing.next({}),
@@ -114,15 +125,14 @@ const findFirstReady = async (
  * starts with the ready tasks that are held back, followed by the tasks that are not ready, by scheduled time.
  */
 export const readNextTasks = async (
-  sql: Sql,
-  cache: ReplicaCache,
+  { sql, cache }: Snapshot,
   queue: QueueRecord,
   max: number,
 ): Promise<NextTasks> => {
   // Tasks that are not ready are read first, so a task that becomes due meanwhile is found twice instead of being
   // missed.
   const notReady = await selectLiveTasks(sql, await findNotReady(sql, queue.id, limits.lookAheadTasks));
-  const { allowed, refused } = await playDequeue(sql, cache, queue, max);
+  const { allowed, refused } = await playDequeue({ sql, cache }, queue, max);
   const readyIds = new Set(idsOf([...allowed, ...refused]));
   const others = notReady
     .filter(({ id }) => !readyIds.has(id))

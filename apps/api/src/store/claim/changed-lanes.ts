@@ -28,6 +28,9 @@ const joinLanes =
 const lockFreeLanes = `
   SELECT JSON_ARRAYAGG(JSON_OBJECT('queue', j.queue, 'hex', j.hex, 'ms', j.ms, 'id', n.id)) INTO @spool_lanes
   FROM ${rowTable({ ...laneColumns, ms: 'BIGINT' })} j ${joinLanes} FOR UPDATE SKIP LOCKED`;
+const keepEmptyLanes = `
+  SELECT JSON_ARRAYAGG(JSON_OBJECT('queue', j.queue, 'hex', j.hex, 'id', 0)) INTO @spool_lanes
+  FROM ${listed({})} WHERE ${firstInLane(0)} IS NULL`;
 const findFirstTasks = `
   SELECT JSON_ARRAYAGG(JSON_OBJECT('queue', e.queue, 'hex', e.hex, 'id', COALESCE(t.id, 0),
     'priority', t.ready_priority, 'ready', CAST(t.ready_at AS CHAR))) INTO @spool_lanes
@@ -158,7 +161,7 @@ export class ChangedLanes {
     );
     for (const list of batchesWithin(lanes, lanesPerList, () => 1)) {
       sql.defer(lockFreeLanes, [JSON.stringify(list)]);
-      sql.defer(findFirstTasks);
+      sql.defer(this.raisesPositions ? findFirstTasks : keepEmptyLanes);
       sql.defer(deleteEmptyLanes);
       if (this.raisesPositions) sql.defer(updatePositions);
     }

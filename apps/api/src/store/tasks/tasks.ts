@@ -110,7 +110,7 @@ const updateTasksById = `
   UPDATE /* any order */ ${rowTable({ id: 'BIGINT', scheduled: 'DATETIME(3)', attempt: 'INT', ready: 'DATETIME(3)', parked: 'INT' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
   SET t.scheduled_at = j.scheduled, t.attempt = j.attempt, t.ready_at = j.ready, t.ready_priority = t.priority,
-    t.lane = IF(j.parked, t.limit_key, '')`;
+    t.lane = COALESCE(IF(j.parked, t.limit_key, NULL), '')`;
 const updatePrioritiesById = `
   UPDATE ${rowTable({ id: 'BIGINT', own: 'INT', ready: 'INT' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id

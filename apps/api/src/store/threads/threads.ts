@@ -328,7 +328,7 @@ const promoteById = `
   UPDATE /* any order */ ${rowTable({ id: 'BIGINT', ready: 'DATETIME(3)', size: 'INT', line: 'DATETIME(3)', seen: 'BIGINT', parked: 'INT' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
   STRAIGHT_JOIN threads h FORCE INDEX (PRIMARY) ON h.thread_key = t.thread_key
-  SET t.ready_at = j.ready, t.lane = IF(j.parked, t.limit_key, ''), h.front_task_id = t.id, h.size = j.size,
+  SET t.ready_at = j.ready, t.lane = COALESCE(IF(j.parked, t.limit_key, NULL), ''), h.front_task_id = t.id, h.size = j.size,
     h.line_start = j.line, h.line_decisions = j.seen`;
 
 /** Makes each member eligible, and stores it as its thread's current member along with the thread's new size. */
