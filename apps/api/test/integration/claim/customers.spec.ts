@@ -142,7 +142,7 @@ describe('Tasks with a key in the main lane', () => {
     await here.enqueueBatch(queue, tasksOf('aa'));
     await here.call('PATCH', `/v1/tasks/${id}`, { priority: 0 });
     const waits = countStatements(spool.database, /rate_buckets .* LOCK IN SHARE MODE/);
-    let taking;
+    let taking = Promise.resolve('');
     await spool.database.write(async (sql) => {
       await sql.change(
         "INSERT INTO rate_buckets (queue_id, limit_key, missing_tokens, counted_at) SELECT id, '', 0, NOW(3) FROM queues WHERE name = ?",
