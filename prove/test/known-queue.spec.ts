@@ -49,6 +49,14 @@ describe('The order of a queue with one caller', () => {
     expect(queueOf('--ab', { delayedIds: [3] }).take([1, 2, 3])).toMatch(/out of turn/);
   });
 
+  it.each([
+    [400, expect.stringMatching(/before the earlier/)],
+    [500, undefined],
+  ])('judges a missed task behind %i delayed tasks of another key', (length, text) => {
+    const delayedIds = Array.from({ length: length + 1 }, (_, index) => index + 1);
+    expect(queueOf(`${'b'.repeat(length)}aa`, { delayedIds }).take([length + 2])).toEqual(text);
+  });
+
   it('counts the rounds of each replica apart', () => {
     const { take } = queueOf('---a');
     expect([take([1]), take([2], { replica: 1 })]).toEqual([undefined, undefined]);

@@ -5,7 +5,7 @@ export interface KnownTask extends Candidate {
   readonly id: string;
   readonly type: string;
   readonly scheduledAtMs: number;
-  /** Until this time, the task may be in the main lane behind tasks without a key, where claims miss it. */
+  /** Until this time, the task may be in the main lane, where claims miss it behind many other tasks. */
   readonly mayBeMissedUntilMs: number;
 }
 
@@ -18,8 +18,8 @@ export interface Dequeue {
   readonly ids: readonly string[];
 }
 
-/** A claim reads about 20 entries of the main lane. With fewer tasks without a key, it sees every keyed task. */
-const minHidingTasks = 10;
+/** A claim reads about 20 entries of the main lane, and 500 more among keyed tasks. With fewer, it misses no task. */
+const minHiding = { withoutKey: 10, keyed: 500 };
 
 const nameOf = ({ id, limitKey, priority }: KnownTask): string =>
   `task ${id} (${limitKey ?? 'no key'}, priority ${priority})`;
@@ -90,7 +90,9 @@ export class KnownQueue {
   }
 
   private certainlySeen(startable: KnownTask[], { startedAtMs }: Dequeue, started: KnownTask): KnownTask[] {
-    if (this.ready.filter(({ limitKey }) => limitKey === null).length < minHidingTasks) return startable;
+    const withoutKey = this.ready.filter(({ limitKey }) => limitKey === null);
+    const unparked = this.ready.filter(({ mayBeMissedUntilMs }) => mayBeMissedUntilMs >= startedAtMs);
+    if (withoutKey.length < minHiding.withoutKey && unparked.length < minHiding.keyed) return startable;
     return startable.filter((task) => task === started || task.mayBeMissedUntilMs < startedAtMs);
   }
 }

@@ -15,6 +15,9 @@ const types = ['bulk', 'a', 'b', 'c', 'd', 'e', 'f', 'g'];
  * delayed, so that they are being parked meanwhile. The caller asks for varying types.
  */
 export class BacklogTraffic extends KeyedTraffic {
+  /** The job begins slowly with the backlog of a paused key. */
+  protected override readonly parkedWithinMs = 20_000;
+
   protected override async runQueue(queue: string, isOpen: () => boolean): Promise<void> {
     const { random } = this;
     const maxInProgress = random.pick([undefined, 3]);

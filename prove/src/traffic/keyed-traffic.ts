@@ -5,12 +5,12 @@ import { QuietTraffic, type Task } from './quiet-traffic.js';
 export type Kind = Pick<KnownTask, 'type' | 'limitKey' | 'priority'>;
 
 const delayMs = 30;
-/** The job parks a task within about a second. The rest is a margin for a busy machine. */
-const parkedWithinMs = 5_000;
 
 /** Queues with limit keys. Each has one caller, which knows all ready tasks, and judges the order of each response. */
 export class KeyedTraffic extends QuietTraffic {
   protected override readonly queuesAtOnce = 2;
+  /** The job parks a task within about a second. The rest is a margin for a busy machine. */
+  protected readonly parkedWithinMs: number = 5_000;
 
   /** Returns when the tasks are due. Delayed tasks arrive in the main lane. */
   protected async enqueue(known: KnownQueue, kinds: readonly Kind[], isDelayed: boolean): Promise<void> {
@@ -26,7 +26,7 @@ export class KeyedTraffic extends QuietTraffic {
       kinds.map((kind, index) => ({
         id: response.tasks[index]?.id ?? '',
         scheduledAtMs: Date.parse(response.tasks[index]?.scheduledAt ?? ''),
-        mayBeMissedUntilMs: isDelayed && kind.limitKey !== null ? performance.now() + parkedWithinMs : 0,
+        mayBeMissedUntilMs: isDelayed && kind.limitKey !== null ? performance.now() + this.parkedWithinMs : 0,
         ...kind,
       })),
     );
