@@ -41,7 +41,7 @@ describe.each([
     const { name, take, overrides } = await setUp(connect(), keys, { perKey: { maxInProgress: 2 } });
     await overrides.setLimits(name, 'a', { maxInProgress: 3 });
     await overrides.setLimits(name, 'b', { rate: { tasks: 1, perMs: hourMs } });
-    expect(await take()).toEqual(['a', 'a', 'a', 'b', 'c', 'c']);
+    expect(await take()).toEqual(['a', 'b', 'c', 'a', 'c', 'a']);
   });
 
   it('end the reservation of a paused key', async () => {
