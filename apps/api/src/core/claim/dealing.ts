@@ -32,6 +32,7 @@ export class Dealing {
   async next(filter: ReadyFilter): Promise<DealtTask[]> {
     const { cache, queue, types, wanted } = this.request;
     const { cursor } = cache.rings.of(queue.id, types);
+    this.skipLocked();
     for (;;) {
       if (this.main.pages === 0) await this.readMainLane(filter);
       const beyond = this.beyondFrontier();
@@ -78,13 +79,18 @@ export class Dealing {
     const needed = new Map<string, number>();
     for (const { key } of unread)
       if (key !== null) needed.set(key.limitKey, (needed.get(key.limitKey) ?? 0) + 1);
-    const locked = this.request.findLocked();
-    for (const { id } of locked) this.skippedIds.add(id);
+    const locked = this.skipLocked();
     await this.keys.read(
       needed,
       groupBy(locked, ({ limitKey }) => limitKey),
       filter,
     );
+  }
+
+  private skipLocked(): ReturnType<DealRequest['findLocked']> {
+    const locked = this.request.findLocked();
+    for (const { id } of locked) this.skippedIds.add(id);
+    return locked;
   }
 
   private countRead(): void {
