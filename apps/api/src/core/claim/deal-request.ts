@@ -1,4 +1,5 @@
-import type { Keyed, ReadyPosition } from '@spool/thread-engine';
+import type { Keyed } from '@spool/thread-engine';
+import type { FrontLocks } from '../../store/claim/front-locks.js';
 import type { Lane, RingPosition } from '../../store/claim/lanes.js';
 import type { WantedTypes } from '../../store/claim/ready-index.js';
 import type { ReplicaCache } from '../replica/replica-cache.js';
@@ -15,8 +16,8 @@ export interface DealRequest extends QueueRoom {
   readonly taken: readonly (Keyed & { readonly id: string })[];
   /** The lanes that the caller's transaction has filled. */
   readonly filled: readonly RingPosition[];
-  /** Returns the tasks that other claims of this replica have locked. */
-  readonly findLocked: () => readonly (Keyed & ReadyPosition)[];
+  /** If set, the reads of lanes lock the tasks that are certain to be dealt. */
+  readonly locks?: FrontLocks | undefined;
   /** Whether the caller's transaction also serves other queues or types. */
   readonly isShared: boolean;
   /** Called before a read that can take long. Throws in a shared transaction. */

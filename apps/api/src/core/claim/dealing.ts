@@ -1,11 +1,10 @@
 /**
- * Finds the tasks that a queue with limit keys hands out next, without a lock (R20, ADR 37).
+ * Finds the tasks that a queue with limit keys hands out next (R20, ADR 37).
  *
  * The engine's `deal` treats tasks that have not been read like the others. Wherever it deals such a task, this class
  * reads more: of the main lane, of the ring, or of single lanes. It ends when it has read all that was dealt.
  */
 import { deal, type Dealt, type KeyBacklog } from '@spool/thread-engine';
-import { groupBy } from '../../shared/collections.js';
 import type { FoundEntry, ReadyFilter } from '../../store/claim/ready-ranges.js';
 import type { DealRequest } from './deal-request.js';
 import { KeyFronts } from './key-fronts.js';
@@ -32,7 +31,6 @@ export class Dealing {
   async next(filter: ReadyFilter): Promise<DealtTask[]> {
     const { cache, queue, types, wanted } = this.request;
     const { cursor } = cache.rings.of(queue.id, types);
-    this.skipLocked();
     for (;;) {
       if (this.main.pages === 0) await this.readMainLane(filter);
       const beyond = this.beyondFrontier();
@@ -79,18 +77,7 @@ export class Dealing {
     const needed = new Map<string, number>();
     for (const { key } of unread)
       if (key !== null) needed.set(key.limitKey, (needed.get(key.limitKey) ?? 0) + 1);
-    const locked = this.skipLocked();
-    await this.keys.read(
-      needed,
-      groupBy(locked, ({ limitKey }) => limitKey),
-      filter,
-    );
-  }
-
-  private skipLocked(): ReturnType<DealRequest['findLocked']> {
-    const locked = this.request.findLocked();
-    for (const { id } of locked) this.skippedIds.add(id);
-    return locked;
+    await this.keys.read(needed, this.main.byKey, filter);
   }
 
   private countRead(): void {

@@ -1,7 +1,7 @@
 /** Reads the ring of lanes from the replica's cursor, and the first tasks of those lanes, for a deal (`dealing.ts`). */
 import { comparePositions, type KeyBacklog, type ReadyPosition, splitRank } from '@spool/thread-engine';
 import { groupBy, idsOf, indexBy } from '../../shared/collections.js';
-import { maxFront } from '../../store/claim/lane-fronts.js';
+import { type Front, maxFront } from '../../store/claim/lane-fronts.js';
 import { type Lane, ringFront, type RingPosition } from '../../store/claim/lanes.js';
 import { firstPosition } from '../../store/claim/ready-index.js';
 import type { FoundEntry, ReadyFilter } from '../../store/claim/ready-ranges.js';
@@ -26,19 +26,19 @@ export class KeyFront implements RingPosition {
   hasMore = true;
   /** Whether the lane may have tasks that the deal's filter leaves out. */
   isFiltered = false;
+  /** Whether other claims have locked all of the lane's tasks. */
+  isLocked = false;
 
   constructor(
     readonly limitKey: string,
     public place: number,
     public priority: number,
   ) {}
-}
 
-interface LaneRead {
-  readonly count: number;
-  /** Whether many other lanes are read too. */
-  readonly isMany: boolean;
-  readonly locked: readonly ReadyPosition[];
+  /** No unread task of the lane is more urgent than this. */
+  get unreadPriority(): number {
+    return this.after === firstPosition ? this.priority : priorityOf(this.after);
+  }
 }
 
 export class KeyFronts {
@@ -82,7 +82,7 @@ export class KeyFronts {
     this.walk = openLanes(request, front, wanted, {
       types,
       ring: { cursor, entries, ahead },
-      countRead: () => this.count(({ isRead, hasMore }) => isRead || !hasMore),
+      countRead: () => this.count(({ tasks, isFiltered }) => tasks.length > 0 || isFiltered),
       countFound: () => this.count(({ tasks }) => tasks.length > 0),
       onPage: (lanes) => {
         this.hasRefused ||= lanes.some(({ limitKey }) => room.ofKey(limitKey) === 0);
@@ -127,67 +127,79 @@ export class KeyFronts {
     });
   }
 
-  /** Reads further tasks of these lanes. `locked` has the tasks that are known to be locked, by limit key. */
+  /** Reads as many further tasks of these lanes as `needed` says. */
   async read(
     needed: ReadonlyMap<string, number>,
-    locked: ReadonlyMap<string | null, readonly ReadyPosition[]>,
+    inMainLane: ReadonlyMap<string, unknown>,
     filter: ReadyFilter,
   ): Promise<void> {
-    // Where lanes turn out to have nothing, reading only as many as are needed would take many round trips.
-    const isSparse = this.count(({ tasks, hasMore }) => tasks.length === 0 && !hasMore) > fewLanes;
-    const untried = isSparse
-      ? [...this.byKey.values()].filter(({ isRead, hasMore }) => !isRead && hasMore)
-      : [];
+    const { cache, types } = this.request;
+    // Among the lanes of other types, reading only as many as are needed would take many round trips.
+    const untried =
+      this.countInVain() > fewLanes ? [...this.byKey.values()].filter(({ isRead }) => !isRead) : [];
     const counts = new Map([...untried.map(({ limitKey }) => [limitKey, 1] as const), ...needed]);
-    const isMany = counts.size > fewLanes;
+    // Most callers accept every task of their queue, and only a read without a filter can show that a lane is empty.
+    const isPlain = !this.hasMetOtherTypes && filter.skipsSuspects !== true;
+    const isMany = counts.size > fewLanes && !cache.bookmarks.isPurgeBehind;
     const reads = Array.from(counts, async ([limitKey, count]) => {
       const front = this.byKey.get(limitKey);
-      if (front !== undefined)
-        await this.readLane(front, { count, isMany, locked: locked.get(limitKey) ?? [] }, filter);
+      if (front?.hasMore !== true) return;
+      const isShort = count <= maxFront.entries && front.tasks.length <= maxFront.excludedIds;
+      const isLookup = isPlain && isMany && isShort && !front.isFiltered;
+      const isWhole = isLookup || (isPlain && !front.isRead);
+      const isCertain = isWhole && needed.has(limitKey) && !inMainLane.has(limitKey);
+      const { tasks, hasMore, isLocked } = await (isLookup
+        ? this.lookUp(front, count, isCertain)
+        : this.readRange(front, count, isCertain, isWhole ? {} : { ...filter, refusedKeys: undefined }));
+      const matching = types === undefined ? tasks : tasks.filter(({ type }) => types.has(type));
+      this.hasMetOtherTypes ||= matching.length < tasks.length;
+      front.isFiltered ||= !isWhole || matching.length < tasks.length;
+      front.tasks = front.isRead ? union(front.tasks, matching) : matching;
+      front.after = tasks.at(-1) ?? front.after;
+      [front.isRead, front.hasMore, front.isLocked] = [true, hasMore, isLocked];
     });
     await Promise.all(reads);
   }
 
-  /** One task more than is needed tells whether the claim empties the lane. Among long lanes, that lookup is left out. */
-  private async readLane(
+  /** Among long lanes, the lookup of the lane's end is left out. The next visit finds such a lane empty. */
+  private lookUp(front: KeyFront, entries: number, isCertain: boolean): Promise<Front> {
+    const { reader, queue, locks } = this.request;
+    return reader.readFront({
+      queueId: queue.id,
+      limitKey: front.limitKey,
+      entries,
+      excludedIds: idsOf(front.tasks),
+      checksEnd: this.state.hasShortLanes,
+      locks,
+      priority: isCertain && locks !== undefined ? front.unreadPriority : undefined,
+    });
+  }
+
+  /**
+   * A long read locks exactly the tasks that are needed. A short one reads a task more, which tells whether the claim
+   * empties the lane. A lane may begin with thousands of locked or
+   * expired tasks, so the reads grow with what was skipped.
+   */
+  private async readRange(
     front: KeyFront,
-    { count, isMany, locked }: LaneRead,
-    filter: ReadyFilter,
-  ): Promise<void> {
-    const { reader, queue, cache, types } = this.request;
-    const { limitKey, isRead, tasks } = front;
-    const { isPurgeBehind } = cache.bookmarks;
-    // Most callers accept every task of their queue, and only a read without a filter can show that a lane is empty.
-    const isPlain = !this.hasMetOtherTypes && !front.isFiltered && filter.skipsSuspects !== true;
-    const excludedIds = idsOf([...tasks, ...locked]);
-    const isLookup =
-      isPlain &&
-      isMany &&
-      !isPurgeBehind &&
-      count < maxFront.entries &&
-      excludedIds.length <= maxFront.excludedIds;
-    const isWhole = isLookup || (isPlain && !isRead);
-    // A lane may begin with thousands of locked or expired tasks, so the reads grow with what was skipped.
-    const skipped = locked.length + tasks.filter(({ id }) => this.skippedIds.has(id)).length;
-    const entries = count + (isLookup ? Number(this.state.hasShortLanes) : skipped + 1);
-    const found = await (isLookup
-      ? reader.readFront({ queueId: queue.id, limitKey, entries, excludedIds })
-      : reader.search({
-          queueId: queue.id,
-          lane: limitKey,
-          after: !isRead && isPurgeBehind ? this.startOf(front) : front.after,
-          entries,
-          filter: isWhole ? {} : { ...filter, refusedKeys: undefined },
-        }));
-    const matching = types === undefined ? found : found.filter(({ type }) => types.has(type));
-    this.hasMetOtherTypes ||= matching.length < found.length;
-    front.isFiltered ||= !isWhole || matching.length < found.length;
-    front.tasks = isRead
-      ? [...indexBy([...tasks, ...matching], ({ id }) => id).values()].sort(comparePositions)
-      : matching;
-    front.isRead = true;
-    front.hasMore = found.length === entries;
-    front.after = found.at(-1) ?? front.after;
+    count: number,
+    isCertain: boolean,
+    given: ReadyFilter,
+  ): Promise<Front> {
+    const { reader, queue, cache, locks } = this.request;
+    const isLocking = isCertain && locks !== undefined && count > maxFront.entries;
+    const filter = isLocking ? { locking: { locks, priority: front.unreadPriority } } : given;
+    const entries = isLocking
+      ? count
+      : count + 1 + front.tasks.filter(({ id }) => this.skippedIds.has(id)).length;
+    const after = !front.isRead && cache.bookmarks.isPurgeBehind ? this.startOf(front) : front.after;
+    const tasks = await reader.search({ queueId: queue.id, lane: front.limitKey, after, entries, filter });
+    return { tasks, hasMore: tasks.length === entries, isLocked: false };
+  }
+
+  /** How many lanes had only tasks that the deal's filter leaves out. */
+  private countInVain(): number {
+    return this.count(({ tasks, isFiltered }) => tasks.length === 0 && isFiltered);
   }
 
   private frontOf({ limitKey, place, priority }: RingPosition): KeyFront {
@@ -219,6 +231,10 @@ const afterUrgent = (
     ? readLanes(request, ringFront, entries)
     : Promise.resolve({ ...urgent, hasMore: true, unreadPriority: priority });
 
+/** A task can be in both lists, for example if it was parked between their reads. */
+const union = (left: readonly FoundEntry[], right: readonly FoundEntry[]): FoundEntry[] =>
+  [...indexBy([...left, ...right], ({ id }) => id).values()].sort(comparePositions);
+
 const priorityOf = ({ rank }: ReadyPosition): number => splitRank(rank).priority;
 
 /**
@@ -229,15 +245,12 @@ const merged = (
   front: KeyFront,
   inMainLane: readonly FoundEntry[] = [],
 ): { readonly known: readonly FoundEntry[]; readonly priority: number } => {
-  const { tasks, after, hasMore } = front;
-  const ofLane = after === firstPosition ? front.priority : priorityOf(after);
+  const { tasks, after, hasMore, unreadPriority: ofLane } = front;
   if (inMainLane.length === 0) return { known: tasks, priority: ofLane };
   const isKnown = (task: FoundEntry): boolean => !hasMore || comparePositions(task, after) <= 0;
   const next = inMainLane.find((task) => !isKnown(task));
-  // A task that was parked between the two reads is in both.
-  const known = indexBy([...tasks, ...inMainLane.filter(isKnown)], ({ id }) => id);
   return {
-    known: [...known.values()].sort(comparePositions),
+    known: union(tasks, inMainLane.filter(isKnown)),
     priority: Math.min(ofLane, next === undefined ? Infinity : priorityOf(next)),
   };
 };

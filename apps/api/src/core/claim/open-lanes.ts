@@ -40,7 +40,7 @@ interface LaneWalk {
   readonly types?: WantedTypes | undefined;
   /** Without this, the walk begins at the start of the ring. */
   readonly ring?: RingWalk;
-  /** How many lanes the caller has read so far. Omit this if it reads every lane at once. */
+  /** In how many lanes the caller has looked for its types. Omit this if it does so in every lane at once. */
   readonly countRead?: () => number;
   /** In how many lanes the caller has found a task so far. Omit this if the first such lane ends the walk. */
   readonly countFound?: () => number;

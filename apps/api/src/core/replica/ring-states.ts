@@ -1,6 +1,6 @@
 import type { RingCursor } from '@spool/thread-engine';
 import { BoundedMap } from '../../shared/collections.js';
-import type { ReadyTask, WantedTypes } from '../../store/claim/ready-index.js';
+import type { WantedTypes } from '../../store/claim/ready-index.js';
 
 const maxStates = 10_000;
 
@@ -17,8 +17,6 @@ export interface RingState {
 
 /** A stored cursor would let the claims for one type use up a key's place for all types. A lost one only ends a round. */
 export class RingStates {
-  /** The dealt tasks that each running transaction has locked. Other claims need not try to lock those. */
-  readonly locked = new Map<object, ReadyTask[]>();
   private readonly states = new BoundedMap<string, RingState>(maxStates);
 
   of(queueId: number, types: WantedTypes | undefined): RingState {

@@ -101,7 +101,6 @@ const findFirstReady = async (
     requireOwnTransaction: () => undefined,
     taken: [],
     filled: [],
-    findLocked: () => [],
   };
   const dealing = new Dealing({ ...queueRoom, ...alone, cache, wanted: count, types: undefined });
   const [dealt, inMainLane, behindSuspects, lanes] = await Promise.all([

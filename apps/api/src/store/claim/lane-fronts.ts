@@ -1,15 +1,17 @@
-/** Reads the first tasks of many lanes without a lock. A task costs one lookup, and a lane no SELECT of its own. */
+/** Reads the first tasks of many lanes. A task costs one lookup, and a lane no SELECT of its own. */
 import { comparePositions, rankOf } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy } from '../../shared/collections.js';
 import { textOrNull } from '../sql/column-values.js';
 import { rowTable } from '../sql/key-lists.js';
+import type { Condition } from '../sql/statements.js';
+import { type FrontLocks, isLockedIfWanted } from './front-locks.js';
 import { firstInLane, hexOfKey } from './lanes.js';
 import type { PositionRow } from './ready-index.js';
 import type { FoundEntry } from './ready-ranges.js';
 
 /** For more tasks than this, a range of the index is cheaper than the lookups. */
-export const maxFront = { entries: 5, excludedIds: 20 } as const;
+export const maxFront = { entries: 4, excludedIds: 20 } as const;
 
 export interface LaneFront {
   readonly queueId: number;
@@ -17,40 +19,99 @@ export interface LaneFront {
   readonly entries: number;
   /** The tasks that the read passes over. */
   readonly excludedIds: readonly string[];
+  /** Whether a further lookup tells if the lane ends behind those entries. */
+  readonly checksEnd: boolean;
+  /** Fronts with the same object share a statement. */
+  readonly locks: FrontLocks | undefined;
+  /** With `locks`, the read locks the tasks of this priority, and passes over those that others have locked. */
+  readonly priority: number | undefined;
 }
 
-const selectFronts = (depth: number): string => `
-  SELECT e.part, t.ready_priority, t.ready_at, t.id, t.payload_bytes, t.type FROM (
-    SELECT j.part, CASE j.nth
-      ${Array.from({ length: depth }, (_, nth) => `WHEN ${nth} THEN ${firstInLane(nth, 'NOT FIND_IN_SET(m.id, j.excluded)')}`).join(' ')} END AS id
-    FROM ${rowTable({ part: 'INT', nth: 'INT', queue: 'BIGINT', hex: 'VARCHAR(510) CHARACTER SET ascii', excluded: 'VARCHAR(2000) CHARACTER SET ascii' })} j
-    LIMIT 1000000) e
-  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = e.id`;
+export interface Front {
+  /** In queue order. After the clock has stepped back, some may not be due. */
+  readonly tasks: FoundEntry[];
+  readonly hasMore: boolean;
+  /** Whether the lane has tasks, all of which others have locked. */
+  readonly isLocked: boolean;
+}
+
+const isNotExcluded = 'NOT FIND_IN_SET(m.id, j.excluded)';
+const lookups = rowTable({
+  part: 'INT',
+  nth: 'INT',
+  queue: 'BIGINT',
+  hex: 'VARCHAR(510) CHARACTER SET ascii',
+  excluded: 'VARCHAR(500) CHARACTER SET ascii',
+  priority: 'INT',
+});
+/** A negative id stands for a lane whose tasks are all locked. */
+const selectFronts = (depth: number, condition: string): string => `
+  SELECT e.part, e.nth, e.id < 0 AS is_locked, t.ready_priority, t.ready_at, t.id, t.payload_bytes, t.type FROM (
+    SELECT j.part, j.nth, COALESCE(CASE j.nth
+      ${Array.from({ length: depth }, (_, nth) => `WHEN ${nth} THEN ${firstInLane(nth, condition)}`).join(' ')} END,
+      IF(j.nth = 0 AND j.priority >= 0, -${firstInLane(0)}, NULL)) AS id
+    FROM ${lookups} j LIMIT 1000000) e
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = ABS(e.id)`;
 
 interface FrontRow extends PositionRow {
   part: number;
+  nth: number;
+  is_locked: number | string;
   payload_bytes: number;
   type: Buffer | null;
 }
 
-/** Returns the tasks of each lane in queue order. After the clock has stepped back, some may not be due. */
-export const readFronts = async (sql: Sql, fronts: readonly LaneFront[]): Promise<FoundEntry[][]> => {
-  const lookups = fronts.flatMap(({ queueId: queue, limitKey, entries, excludedIds }, part) => {
-    const [hex, excluded] = [hexOfKey(limitKey), excludedIds.join(',')];
-    return Array.from({ length: entries }, (_, nth) => ({ part, nth, queue, hex, excluded }));
-  });
-  const depth = fronts.reduce((most, { entries }) => Math.max(most, entries), 1);
-  const rows = await sql.rows<FrontRow>(selectFronts(depth), [JSON.stringify(lookups)]);
-  const byPart = groupBy(rows, ({ part }) => part);
-  return fronts.map(({ limitKey }, part) =>
-    (byPart.get(part) ?? [])
-      .map((row) => ({
-        payloadBytes: row.payload_bytes,
-        type: textOrNull(row.type),
-        limitKey,
-        rank: rankOf(row.ready_priority, row.ready_at.getTime()),
-        id: row.id,
-      }))
+const conditionOf = (locks: FrontLocks | undefined): Condition => {
+  if (locks === undefined) return [isNotExcluded];
+  const [isFree, ...values] = isLockedIfWanted('m', ['j.priority'], locks);
+  return [`${isNotExcluded} AND ${isFree}`, ...values];
+};
+
+const frontOf = ({ limitKey, entries, checksEnd }: LaneFront, rows: readonly FrontRow[]): Front => {
+  const free = rows.filter((row) => Number(row.is_locked) === 0);
+  const tasks = free
+    .filter(({ nth }) => nth < entries)
+    .map((row) => ({
+      payloadBytes: row.payload_bytes,
+      type: textOrNull(row.type),
+      limitKey,
+      rank: rankOf(row.ready_priority, row.ready_at.getTime()),
+      id: row.id,
+    }));
+  return {
+    // A task can be found twice if another transaction releases an earlier one between two lookups.
+    tasks: tasks
+      .filter(({ id }, index) => tasks.findIndex((task) => task.id === id) === index)
       .sort(comparePositions),
+    hasMore: free.length === entries + Number(checksEnd),
+    isLocked: free.length < rows.length,
+  };
+};
+
+export const readFronts = async (sql: Sql, fronts: readonly LaneFront[]): Promise<Front[]> => {
+  const numbered = fronts.map((front, part) => ({ front, part }));
+  const reads = Array.from(
+    groupBy(numbered, ({ front }) => front.locks),
+    ([locks, group]) => {
+      const rows = group.flatMap(({ front, part }) => {
+        const { queueId: queue, entries, priority = -1 } = front;
+        const [hex, excluded] = [hexOfKey(front.limitKey), front.excludedIds.join(',')];
+        const length = entries + Number(front.checksEnd);
+        return Array.from({ length }, (_, nth) => ({
+          part,
+          nth,
+          queue,
+          hex,
+          excluded,
+          priority: nth < entries ? priority : -1,
+        }));
+      });
+      const depth = rows.reduce((most, { nth }) => Math.max(most, nth + 1), 1);
+      const [condition, ...values] = conditionOf(locks);
+      const parameters = Array.from({ length: depth }, () => values).flat();
+      return sql.rows<FrontRow>(selectFronts(depth, condition), [...parameters, JSON.stringify(rows)]);
+    },
   );
+  const byPart = groupBy((await Promise.all(reads)).flat(), ({ part }) => part);
+  return fronts.map((front, part) => frontOf(front, byPart.get(part) ?? []));
 };
