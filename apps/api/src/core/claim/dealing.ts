@@ -18,10 +18,12 @@ export type DealtTask = Dealt<FoundEntry> & { readonly task: FoundEntry };
 export class Dealing {
   main: MainFront;
   keys: KeyFronts;
+  private readonly request: DealRequest;
   private readonly skippedIds: Set<string>;
   private reads = 0;
 
-  constructor(private readonly request: DealRequest) {
+  constructor(given: DealRequest) {
+    const request = (this.request = { ...given });
     this.skippedIds = new Set(request.taken.map(({ id }) => id));
     this.main = new MainFront(request, this.skippedIds);
     this.keys = new KeyFronts(request, this.skippedIds);
@@ -44,12 +46,21 @@ export class Dealing {
     }
   }
 
+  /** Makes later deals longer. Their tasks are not certain to be taken, so their reads lock nothing. */
+  lengthen(wanted: number): void {
+    Object.assign(this.request, { wanted, locks: undefined });
+  }
+
   /** Leaves these tasks out of later deals, for example because another transaction has locked them. */
   skip(tasks: readonly FoundEntry[]): void {
     for (const { id } of tasks) this.skippedIds.add(id);
     // The main lane was read on the assumption that these tasks can start.
     if (this.main.hasSkippedKeys && tasks.some((task) => this.isUnparked(task)))
       this.main = new MainFront(this.request, this.skippedIds);
+  }
+
+  isSkipped(id: string): boolean {
+    return this.skippedIds.has(id);
   }
 
   /** Whether a task with a key was found in the main lane. */
