@@ -4,7 +4,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy } from '../../shared/collections.js';
 import { textOrNull } from '../sql/column-values.js';
 import { rowTable } from '../sql/key-lists.js';
-import type { Condition } from '../sql/statements.js';
+import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
 import { type FrontLocks, isLockedIfWanted } from './front-locks.js';
 import { firstInLane, hexOfKey } from './lanes.js';
 import type { PositionRow } from './ready-index.js';
@@ -13,18 +13,26 @@ import type { FoundEntry } from './ready-ranges.js';
 /** For more tasks than this, a range of the index is cheaper than the lookups. */
 export const maxFront = { entries: 4, excludedIds: 20 } as const;
 
+/** How a read looks at its lanes. The fronts of one such object share a statement. */
+export interface FrontRead {
+  readonly skipsExpired: boolean;
+  /** Whether each front names the type of its tasks. */
+  readonly isByType: boolean;
+  readonly locks?: FrontLocks | undefined;
+}
+
 export interface LaneFront {
+  readonly read: FrontRead;
   readonly queueId: number;
   readonly limitKey: string;
+  readonly type?: string | null;
   readonly entries: number;
   /** The tasks that the read passes over. */
   readonly excludedIds: readonly string[];
   /** Whether a further lookup tells if the lane ends behind those entries. */
   readonly checksEnd: boolean;
-  /** Fronts with the same object share a statement. */
-  readonly locks: FrontLocks | undefined;
   /** With `locks`, the read locks the tasks of this priority, and passes over those that others have locked. */
-  readonly priority: number | undefined;
+  readonly priority?: number | undefined;
 }
 
 export interface Front {
@@ -43,12 +51,19 @@ const lookups = rowTable({
   hex: 'VARCHAR(510) CHARACTER SET ascii',
   excluded: 'VARCHAR(500) CHARACTER SET ascii',
   priority: 'INT',
+  kind: 'VARCHAR(800) CHARACTER SET ascii',
 });
+const isUnexpired = '/* scan: expired tasks */ (m.expiry IS NULL OR m.expiry > NOW(3))';
+/** Like `firstInLane`, among the tasks of the type `j.kind`. */
+const firstOfType = (nth: number, condition: string): string => `(
+  SELECT m.id FROM tasks m FORCE INDEX (tasks_by_type)
+  WHERE m.queue_id = j.queue AND m.type <=> UNHEX(j.kind) AND m.lane = UNHEX(j.hex) AND ${condition}
+  ORDER BY m.queue_id, m.type, m.lane, m.ready_priority, m.ready_at, m.id LIMIT 1 OFFSET ${nth})`;
 /** A negative id stands for a lane whose tasks are all locked. */
-const selectFronts = (depth: number, condition: string): string => `
+const selectFronts = (depth: number, lookUp: (nth: number) => string): string => `
   SELECT e.part, e.nth, e.id < 0 AS is_locked, t.ready_priority, t.ready_at, t.id, t.payload_bytes, t.type FROM (
     SELECT j.part, j.nth, COALESCE(CASE j.nth
-      ${Array.from({ length: depth }, (_, nth) => `WHEN ${nth} THEN ${firstInLane(nth, condition)}`).join(' ')} END,
+      ${Array.from({ length: depth }, (_, nth) => `WHEN ${nth} THEN ${lookUp(nth)}`).join(' ')} END,
       IF(j.nth = 0 AND j.priority >= 0, -${firstInLane(0)}, NULL)) AS id
     FROM ${lookups} j LIMIT 1000000) e
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = ABS(e.id)`;
@@ -61,10 +76,11 @@ interface FrontRow extends PositionRow {
   type: Buffer | null;
 }
 
-const conditionOf = (locks: FrontLocks | undefined): Condition => {
-  if (locks === undefined) return [isNotExcluded];
-  const [isFree, ...values] = isLockedIfWanted('m', ['j.priority'], locks);
-  return [`${isNotExcluded} AND ${isFree}`, ...values];
+const conditionOf = ({ skipsExpired, locks }: FrontRead): Condition => {
+  const conditions: Condition[] = [[isNotExcluded]];
+  if (skipsExpired) conditions.push([isUnexpired]);
+  if (locks !== undefined) conditions.push(isLockedIfWanted('m', ['j.priority'], locks));
+  return [whereOf(conditions), ...valuesOf(conditions)];
 };
 
 const frontOf = ({ limitKey, entries, checksEnd }: LaneFront, rows: readonly FrontRow[]): Front => {
@@ -91,10 +107,11 @@ const frontOf = ({ limitKey, entries, checksEnd }: LaneFront, rows: readonly Fro
 export const readFronts = async (sql: Sql, fronts: readonly LaneFront[]): Promise<Front[]> => {
   const numbered = fronts.map((front, part) => ({ front, part }));
   const reads = Array.from(
-    groupBy(numbered, ({ front }) => front.locks),
-    ([locks, group]) => {
+    groupBy(numbered, ({ front }) => front.read),
+    ([read, group]) => {
       const rows = group.flatMap(({ front, part }) => {
-        const { queueId: queue, entries, priority = -1 } = front;
+        const { queueId: queue, entries, priority = -1, type } = front;
+        const kind = typeof type === 'string' ? Buffer.from(type, 'utf8').toString('hex') : undefined;
         const [hex, excluded] = [hexOfKey(front.limitKey), front.excludedIds.join(',')];
         const length = entries + Number(front.checksEnd);
         return Array.from({ length }, (_, nth) => ({
@@ -103,13 +120,15 @@ export const readFronts = async (sql: Sql, fronts: readonly LaneFront[]): Promis
           queue,
           hex,
           excluded,
+          kind,
           priority: nth < entries ? priority : -1,
         }));
       });
       const depth = rows.reduce((most, { nth }) => Math.max(most, nth + 1), 1);
-      const [condition, ...values] = conditionOf(locks);
+      const [condition, ...values] = conditionOf(read);
+      const lookUp = (nth: number): string => (read.isByType ? firstOfType : firstInLane)(nth, condition);
       const parameters = Array.from({ length: depth }, () => values).flat();
-      return sql.rows<FrontRow>(selectFronts(depth, condition), [...parameters, JSON.stringify(rows)]);
+      return sql.rows<FrontRow>(selectFronts(depth, lookUp), [...parameters, JSON.stringify(rows)]);
     },
   );
   const byPart = groupBy((await Promise.all(reads)).flat(), ({ part }) => part);

@@ -168,7 +168,7 @@ describe('A breaker', () => {
     it('also a key that is alone, and tasks without a key', async () => {
       expect(await keysOfProbes(await makeWith(backlogOf('a')), 3)).toEqual(['a', 'a', 'a']);
       const queue = await makeWith([...backlogOf('a'), ...backlogOf(null)]);
-      expect(await keysOfProbes(queue, 4)).toEqual(['a', null, 'a', null]);
+      expect(await keysOfProbes(queue, 4)).toEqual([null, 'a', null, 'a']);
     });
 
     it.each([true, false])(
@@ -212,7 +212,7 @@ describe('A breaker', () => {
 
     it('past failing tasks without a key, and past many keys that pause', async () => {
       const behindKeyless = await makeWith([...backlogOf('a'), ...backlogOf(null), { limitKey: 'c' }]);
-      expect(await keysOfProbes(behindKeyless, 3)).toEqual(['a', null, 'c']);
+      expect(await keysOfProbes(behindKeyless, 3)).toEqual([null, 'a', 'c']);
       const behindMany = await makeWith([
         ...['a', 'b', 'c', 'd', 'e'].flatMap((key) => backlogOf(key)),
         { limitKey: 'f' },

@@ -73,6 +73,31 @@ describe('R20: limit keys take turns', () => {
     expect(order).toBe('bcbaabbaabb');
   });
 
+  it('behind more urgent tasks of another type, with few reads', async () => {
+    const queue = await here.makeQueue();
+    const keys = repeat(400).map((_, index) => `key-${index}`);
+    await here.enqueueBatch(
+      queue,
+      keys.flatMap((limitKey) => [{ limitKey, type: 'alarm', priority: 1 }, { limitKey }]),
+    );
+    const reads = countStatements(spool.database, /AS is_locked|payload_bytes, type, limit_key/);
+    const tasks = [];
+    for (const _ of [1, 2]) tasks.push(...(await here.dequeue(queue, { max: 10, types: [null] })));
+    expect(tasks.map(({ limitKey }) => limitKey)).toEqual(keys.slice(0, 20));
+    expect(reads()).toBeLessThan(40);
+  });
+
+  it('behind expired tasks, with few reads', async () => {
+    const queue = await here.makeQueue();
+    await withoutJobs(spool.application, async () => {
+      await here.enqueueBatch(queue, tasksOf('abcdefghij'.repeat(100), { ttlMs: 1_000 }));
+      const live = await here.enqueueBatch(queue, tasksOf('abcdefghij'));
+      await pause(1_050);
+      const locks = countStatements(spool.database, /t\.payload FROM/);
+      expect([idsOf(await here.dequeue(queue, { max: 10 })), locks() < 4]).toEqual([idsOf(live), true]);
+    });
+  });
+
   it('when the tasks of threads are promoted', async () => {
     const queue = await here.makeQueue();
     const ofThreads = (limitKey, threads) =>

@@ -298,8 +298,8 @@ describe('A look ahead', () => {
     ]);
     const { ids, reasons } = await nextOf(queue);
     expect(reasons).toEqual([
-      'rate_limit until',
       'in_progress_limit',
+      'rate_limit until',
       'behind_in_thread',
       'thread_held',
       'behind_in_thread',

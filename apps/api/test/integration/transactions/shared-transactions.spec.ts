@@ -508,24 +508,15 @@ describe('Claims under limits', () => {
     });
   });
 
-  it('L3: park a task only when its key refuses it', async () => {
-    const [queue] = await makeQueues(perKey);
-    const ids = [];
-    for (const limitKey of ['a', 'a', 'b', 'c', 'a']) ids.push((await enqueue(queue, { limitKey })).id);
-    const parked = async () =>
-      idsOf(await readRows(spool, "SELECT id FROM tasks WHERE id IN (?) AND lane <> '' ORDER BY id", [ids]));
-    expect([await exchange(queue, { dequeue: { max: 1 } }), await parked()]).toEqual([[ids[0]], []]);
-    expect([await exchange(queue, { dequeue: { max: 1 } }), await parked()]).toEqual([
-      [ids[2]],
-      [ids[1], ids[4]],
-    ]);
-  });
-
-  it('L3: leave the parking of a long backlog to a transaction of its own', async () => {
+  it('L3: leave the search behind a long backlog in the main lane to a transaction of its own', async () => {
     const [long, plain] = await makeQueues({}, {});
     const [first] = await here.enqueueBatch(long, repeat(1_000, keyed));
     const last = await enqueue(long, { limitKey: 'other' });
     await here.putQueue(long, perKey);
+    await byHand(spool, "UPDATE /* scan: a test */ tasks SET lane = '' WHERE id BETWEEN ? AND ?", [
+      first.id,
+      last.id,
+    ]);
     await enqueue(long, { delayMs: 60_000 });
     const { results, callers } = await together(() => [long, plain].map((queue) => exchange(queue)));
     expect([results, callers]).toEqual([

@@ -387,7 +387,9 @@ const lease = (state: State, call: Call, claimed: Claimed, mayMiss: boolean): bo
   const [first] = claimable;
   const task = claimable.find(({ stored }) => stored.id === claimed.id);
   if (task === undefined || first === undefined) return false;
-  if (!mayMiss && (task.stored.priority !== first.stored.priority || task.time !== first.time)) return false;
+  // Limit keys take turns in any order, but each key keeps its own (R20).
+  const ofKey = claimable.find(({ stored }) => stored.limitKey === task.stored.limitKey);
+  if (!mayMiss && (task.stored.priority !== first.stored.priority || task.time !== ofKey?.time)) return false;
   const { reservedIds } = claimed;
   const reservable = reservableBehind(state, call, task);
   const mayReserveFewer = mayMiss || tokensLeftIn(state, call.queue) < Infinity;
