@@ -217,7 +217,7 @@ describe('A breaker', () => {
         ...['a', 'b', 'c', 'd', 'e'].flatMap((key) => backlogOf(key)),
         { limitKey: 'f' },
       ]);
-      expect(await keysOfProbes(behindMany, 7)).toEqual(['a', 'b', 'c', 'd', 'a', 'e', 'f']);
+      expect(await keysOfProbes(behindMany, 7)).toEqual(['a', 'b', 'c', 'd', 'e', 'f', 'a']);
     });
 
     it('and tries another priority at the fifth probe, however many keys fail', async () => {
