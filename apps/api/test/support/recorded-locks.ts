@@ -64,6 +64,8 @@ export const statementOf = (text: string, parameters: readonly unknown[] = []): 
 });
 
 const lockingRead = /FOR UPDATE|FOR SHARE|LOCK IN SHARE MODE/;
+/** The lock clause of a SELECT does not reach into this subquery. `customers.spec.ts` checks that on each server. */
+const plainSubquery = /\(SELECT 1 FROM lanes n FORCE INDEX \(PRIMARY\) WHERE n.queue_id = \? LIMIT 1\)/g;
 const lockingInsert = /ON DUPLICATE KEY UPDATE (\w+) = \1$/;
 
 /** The tables whose rows a statement locks. */
@@ -74,7 +76,9 @@ export const tablesLockedBy = ({ text }: RecordedStatement): string[] => {
     (!tablesOfNewRows.includes(insertedInto) || text.includes('ON DUPLICATE KEY UPDATE'));
   const read =
     /^(UPDATE|DELETE)/.test(text) || lockingRead.test(text)
-      ? [...text.matchAll(/(?:FROM|JOIN|^UPDATE(?: \/\*.*?\*\/)?) ([a-z_]+)/g)].map(([, table = '']) => table)
+      ? [
+          ...text.replaceAll(plainSubquery, '').matchAll(/(?:FROM|JOIN|^UPDATE(?: \/\*.*?\*\/)?) ([a-z_]+)/g),
+        ].map(([, table = '']) => table)
       : [];
   return [...(locksInserted ? [insertedInto] : []), ...read];
 };
@@ -92,7 +96,9 @@ export const violationsOf = (statements: readonly RecordedStatement[]): string[]
     const isLock = lockingRead.test(text) || lockingInsert.test(text);
     const isElection = text.includes('tasks_line') && heldTables.has('threads');
     const locksNewRows = isLock && !isElection && !keys.every((key) => heldKeys.has(key));
-    const isWaitFree = text.endsWith('SKIP LOCKED');
+    const isWaitFree =
+      text.endsWith('SKIP LOCKED') ||
+      (/^\(?SELECT /.test(text) && !lockingRead.test(text.replaceAll('FOR UPDATE SKIP LOCKED', '')));
     for (const table of tablesLockedBy(statement)) {
       if (!isOrdered(table)) {
         if (!(table in unorderedTables)) violations.push(`${table} has no place in the order: ${text}`);

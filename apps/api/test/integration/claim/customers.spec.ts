@@ -191,7 +191,10 @@ it('A lane that another connection has locked keeps no task from being enqueued 
     [spool.application.app.get(TaskTransactions).cache.queueNamed(queue).id],
   );
   try {
-    await here.complete([await elsewhere.takeOne(queue)]);
+    await here.enqueueBatch(queue, tasksOf('--'));
+    const first = await elsewhere.dequeue(queue, { max: 2 });
+    expect(keysOf(first)).toBe('-locked');
+    await here.complete([...first, await elsewhere.takeOne(queue)]);
     const tasks = [
       await here.enqueue(queue, { limitKey: 'locked' }),
       await here.enqueue(queue, { limitKey: 'locked' }),
