@@ -2,6 +2,7 @@
  * Writes the table `lanes` (see `lanes.ts`). All statements go out with the COMMIT, and pass their results on in a
  * variable of the session. So a replica that freezes holds no lane, and enqueues and completions need not wait for it.
  */
+import { crc32 } from 'node:zlib';
 import { limits } from '@spool/contracts';
 import { rankOf, splitRank } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -13,10 +14,10 @@ import { firstInLane, hexOfKey, placeAt, type RingPosition, waitRateOf } from '.
 import { positionColumns } from './ready-index.js';
 
 const given = '(VALUES(ready_priority), VALUES(ready_at))';
-/** Opens lanes, or lowers their positions. The ids of new tasks may be unknown, so a lowered position has the id 0. */
+/** Opens lanes, or lowers their positions. */
 const fillLanes = `
   INSERT INTO lanes (queue_id, lane, ${positionColumns}, place) VALUES ? ON DUPLICATE KEY UPDATE
-    id = IF(${given} <= (ready_priority, ready_at), 0, id),
+    id = IF(${given} < (ready_priority, ready_at), VALUES(id), id),
     ready_at = IF(${given} < (ready_priority, ready_at), VALUES(ready_at), ready_at),
     ready_priority = LEAST(ready_priority, VALUES(ready_priority)), fills = fills + ?`;
 
@@ -69,6 +70,15 @@ interface Fill {
   rank: number;
   tasks: number;
 }
+
+/**
+ * A position before all tasks of a rank, whose ids may not be known yet. No two lanes may share a position, because the
+ * last release pages through the lanes by it.
+ */
+const positionBefore = (rank: number, lane: Buffer): unknown[] => {
+  const { priority, eligibleAtMs } = splitRank(rank);
+  return eligibleAtMs === 0 ? [priority, sqlTime(0), 0] : [priority, sqlTime(eligibleAtMs - 1), crc32(lane)];
+};
 
 /** Collects what a transaction has done to lanes. */
 export class ChangedLanes {
@@ -143,8 +153,7 @@ export class ChangedLanes {
       .flatMap(([queueId, fills]) =>
         sortedBytes(fills.keys()).map((lane) => {
           const { rank = 0, place = 0 } = fills.get(lane.toString('utf8')) ?? {};
-          const { priority, eligibleAtMs } = splitRank(rank);
-          return [queueId, lane, priority, sqlTime(eligibleAtMs), 0, place];
+          return [queueId, lane, ...positionBefore(rank, lane), place];
         }),
       );
     // A Galera node conflicts with another that closes the lane only if it really changes the row (ADR 34).

@@ -1,7 +1,13 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
-import { byHand, countRows, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
+import {
+  byHand,
+  countRows,
+  countStatements,
+  holdOpen,
+  readRows,
+} from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs, withoutJobs } from '@spool/test-bed/support/jobs.js';
 import { idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
@@ -180,6 +186,13 @@ describe('Tasks with a key in the main lane', () => {
     expect(await taking).toBe('b');
     startJob();
   });
+});
+
+it('The lanes of one batch have distinct positions, by which the last release pages through them', async () => {
+  const queue = await here.makeQueue();
+  await here.enqueueBatch(queue, tasksOf('abcdef'));
+  const select = `SELECT DISTINCT ready_priority, ready_at, id FROM lanes WHERE ${ofQueue} LIMIT 9`;
+  expect(await readRows(spool, select, [queue])).toHaveLength(6);
 });
 
 it('A lane that another connection has locked keeps no task from being enqueued or worked', async () => {
