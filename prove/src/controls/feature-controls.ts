@@ -407,7 +407,7 @@ export const featureControls: readonly Control[] = [
       {
         name: 'the wait for the job',
         edits: [
-          api('core/claim/key-lanes.js', 'if (unparked.length === 0 ||', 'if (true ||'),
+          api('core/claim/key-lanes.js', 'if (!mayBeParking ||', 'if (true ||'),
           api('features/leases/park-backlogs.job.js', 'await admit({', 'await pause(300); await admit({'),
         ],
       },
