@@ -7,6 +7,7 @@ import { insertProviderSignIn } from '../../src/store/access/sign-ins.js';
 import { renewLease, settleMessage, storeWorking } from '../../src/store/alerts/alert-channels.js';
 import { findFirstDue } from '../../src/store/bookmarks/bookmarked-reads.js';
 import { findQueuesWithDue, findQueuesWithLanes } from '../../src/store/claim/idle-queues.js';
+import { readFronts } from '../../src/store/claim/lane-fronts.js';
 import { firstPosition, indexStart } from '../../src/store/claim/ready-index.js';
 import { readRanges } from '../../src/store/claim/ready-ranges.js';
 import { reportSlowQueues } from '../../src/store/bookmarks/slow-queues.js';
@@ -48,6 +49,17 @@ const sendAll = async (sql: Sql): Promise<void> => {
   await findQueuesWithLanes(sql, [1, 2]);
   const filter = { skipsExpired: true, expiryMarginMs: 16 };
   await readRanges(sql, [{ queueId: 1, lane: 'acme', after: firstPosition, entries: 3, filter }]);
+  for (const types of ['all', 'named', 'none'] as const) {
+    const front = {
+      queueId: 1,
+      limitKey: 'acme',
+      type: 'mail',
+      entries: 2,
+      excludedIds: [],
+      checksEnd: false,
+    };
+    await readFronts(sql, [{ read: { skipsExpired: false, types }, ...front }]);
+  }
   await reportSlowQueues(sql, new Map([[1, { readMs: 5 }]]));
   storeMissingCommit(sql, commit, nowMs);
   await readMissingCommits(sql);

@@ -56,6 +56,7 @@ interface Circumstances {
 export class LaneReads {
   private readonly ofAllTypes: FrontRead;
   private readonly byType: FrontRead;
+  private readonly withoutType: FrontRead;
 
   constructor(
     private readonly request: DealRequest,
@@ -63,8 +64,9 @@ export class LaneReads {
     private readonly circumstances: Circumstances,
   ) {
     const skipsExpired = filter.skipsExpired === true;
-    this.ofAllTypes = { skipsExpired, isByType: false, locks: request.locks };
-    this.byType = { skipsExpired, isByType: true };
+    this.ofAllTypes = { skipsExpired, types: 'all', locks: request.locks };
+    this.byType = { skipsExpired, types: 'named' };
+    this.withoutType = { skipsExpired, types: 'none' };
   }
 
   /** Reads `count` tasks. `isCertain` means that the deal takes them, if they are as urgent as it expects. */
@@ -120,7 +122,7 @@ export class LaneReads {
     const found = await Promise.all(
       types.map((type) =>
         reader.readFront({
-          read: this.byType,
+          read: type === null ? this.withoutType : this.byType,
           queueId: queue.id,
           limitKey,
           type,

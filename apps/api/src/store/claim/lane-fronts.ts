@@ -16,8 +16,8 @@ export const maxFront = { entries: 4, excludedIds: 20 } as const;
 /** How a read looks at its lanes. The fronts of one such object share a statement. */
 export interface FrontRead {
   readonly skipsExpired: boolean;
-  /** Whether each front names the type of its tasks. */
-  readonly isByType: boolean;
+  /** Which tasks are read: all, those of each front's `type`, or those without a type. */
+  readonly types: 'all' | 'named' | 'none';
   readonly locks?: FrontLocks | undefined;
 }
 
@@ -54,10 +54,10 @@ const lookups = rowTable({
   kind: 'VARCHAR(800) CHARACTER SET ascii',
 });
 const isUnexpired = '/* scan: expired tasks */ (m.expiry IS NULL OR m.expiry > NOW(3))';
-/** Like `firstInLane`, among the tasks of the type `j.kind`. */
-const firstOfType = (nth: number, condition: string): string => `(
+/** Like `firstInLane`, among the tasks of one type. MariaDB would not use the index for `<=>`. */
+const firstOfType = (nth: number, condition: string, isOfType: string): string => `(
   SELECT m.id FROM tasks m FORCE INDEX (tasks_by_type)
-  WHERE m.queue_id = j.queue AND m.type <=> UNHEX(j.kind) AND m.lane = UNHEX(j.hex) AND ${condition}
+  WHERE m.queue_id = j.queue AND ${isOfType} AND m.lane = UNHEX(j.hex) AND ${condition}
   ORDER BY m.queue_id, m.type, m.lane, m.ready_priority, m.ready_at, m.id LIMIT 1 OFFSET ${nth})`;
 /** A negative id stands for a lane whose tasks are all locked. */
 const selectFronts = (depth: number, lookUp: (nth: number) => string): string => `
@@ -126,7 +126,10 @@ export const readFronts = async (sql: Sql, fronts: readonly LaneFront[]): Promis
       });
       const depth = rows.reduce((most, { nth }) => Math.max(most, nth + 1), 1);
       const [condition, ...values] = conditionOf(read);
-      const lookUp = (nth: number): string => (read.isByType ? firstOfType : firstInLane)(nth, condition);
+      const lookUp = (nth: number): string =>
+        read.types === 'all'
+          ? firstInLane(nth, condition)
+          : firstOfType(nth, condition, read.types === 'named' ? 'm.type = UNHEX(j.kind)' : 'm.type IS NULL');
       const parameters = Array.from({ length: depth }, () => values).flat();
       return sql.rows<FrontRow>(selectFronts(depth, lookUp), [...parameters, JSON.stringify(rows)]);
     },
