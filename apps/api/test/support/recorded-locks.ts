@@ -98,7 +98,9 @@ export const violationsOf = (statements: readonly RecordedStatement[]): string[]
     const locksNewRows = isLock && !isElection && !keys.every((key) => heldKeys.has(key));
     const isWaitFree =
       text.endsWith('SKIP LOCKED') ||
-      (/^\(?SELECT /.test(text) && !lockingRead.test(text.replaceAll('FOR UPDATE SKIP LOCKED', '')));
+      (isLock &&
+        /^\(?SELECT /.test(text) &&
+        !lockingRead.test(text.replaceAll('FOR UPDATE SKIP LOCKED', '')));
     for (const table of tablesLockedBy(statement)) {
       if (!isOrdered(table)) {
         if (!(table in unorderedTables)) violations.push(`${table} has no place in the order: ${text}`);
