@@ -352,7 +352,7 @@ describe('The processes of spool work', () => {
 
   it.each([
     ['0.1000000000000000055', '0.1000000000000000055'],
-    ['\\377\\3767\\0', 7],
+    ['\\377\\3767\\0', undefined],
     ['M\\374ller', undefined],
   ])('have their output %s stored without a change, or not at all', async (output, result) => {
     const queue = await tasks.makeQueue();
