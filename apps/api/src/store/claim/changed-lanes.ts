@@ -120,7 +120,7 @@ export class ChangedLanes {
     this.checked.set(queueId, (this.checked.get(queueId) ?? new Set<string>()).add(limitKey));
   }
 
-  /** Like {@link closeIfEmpty}, but a lane that has tasks gets the position of the first. */
+  /** Has the lane's row store the position of its first task, or be deleted if the lane is empty. */
   raisePosition(queueId: number, limitKey: string): void {
     this.closeIfEmpty(queueId, limitKey);
     this.raisesPositions = true;
