@@ -4,7 +4,7 @@ import { problemCode } from './problem.js';
 import { taskId } from './scalars.js';
 
 /** The outcome of a settled attempt. */
-export const settledOutcome = z.enum(['completed', 'retrying', 'dead']);
+export const settledOutcome = z.enum(['completed', 'retrying', 'dead', 'cancelled']);
 export type SettledOutcome = z.infer<typeof settledOutcome>;
 
 /** An item of a batch that was refused. */

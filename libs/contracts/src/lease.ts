@@ -279,16 +279,24 @@ export const completeResult = z.object({
     ),
 });
 export type CompleteResult = z.infer<typeof completeResult>;
-/** A failed attempt: the task is retried at `scheduledAt`, or dead. */
+/** A failed attempt: the task is retried at `scheduledAt`, dead, or cancelled because a newer task supersedes it. */
 export const failResult = z.object({
   ...ok,
-  outcome: z.enum(['retrying', 'dead']),
+  outcome: z.enum(['retrying', 'dead', 'cancelled']),
   scheduledAt: timestampOut.optional(),
   ...promoted,
 });
 export type FailResult = z.infer<typeof failResult>;
 /** A released task, with its new `scheduledAt`. */
-export const releaseResult = z.object({ ...ok, scheduledAt: timestampOut, ...promoted });
+export const releaseResult = z.object({
+  ...ok,
+  scheduledAt: timestampOut,
+  outcome: z
+    .enum(['cancelled'])
+    .optional()
+    .describe('Present if the task will not run again, because a newer task supersedes it.'),
+  ...promoted,
+});
 export type ReleaseResult = z.infer<typeof releaseResult>;
 
 /** A worker's request to pause the key of a task that it holds (L12). */
@@ -342,10 +350,10 @@ export type TakeBackBatch = z.output<typeof takeBackBatch>;
 /** The same for one task. */
 export const takeBackOne = z.strictObject({ leaseStartedAt, ...takeBackOptions }).prefault({});
 
-/** A task that was taken back: enqueued again at `scheduledAt`, or dead. */
+/** A task that was taken back: enqueued again at `scheduledAt`, dead, or cancelled because it is superseded. */
 export const takeBackResult = z.object({
   ...ok,
-  outcome: z.enum(['returned', 'retrying', 'dead']),
+  outcome: z.enum(['returned', 'retrying', 'dead', 'cancelled']),
   workerId: z.string(),
   scheduledAt: timestampOut.optional(),
   ...promoted,

@@ -54,12 +54,25 @@ export const dedupMatch = z.enum(['task', 'key']);
 
 /**
  * The effect of a repeated `dedupKey` on its task: `keep` has none. While the task has not started, `replace` gives it
- * the new payload, and `debounce` the new time as well. After its start, both enqueue a new task.
+ * the new payload, and `debounce` the new time as well. After its start, both enqueue a new task that supersedes it.
  */
 export const dedupMode = z.enum(['keep', 'replace', 'debounce']);
 export type DedupMode = z.infer<typeof dedupMode>;
 
 const isUnset = (member: string) => ({ properties: { [member]: { type: 'null' } } });
+
+/** A rule for JSON Schema: if `member` is set, then `needed` must match `schema`. */
+const needs = (member: string, needed: string, schema: object) => ({
+  [member]: { anyOf: [isUnset(member), { properties: { [needed]: schema }, required: [needed] }] },
+});
+
+/** The identity of a row in an outbox. */
+const outboxKey = z
+  .string()
+  .regex(
+    new RegExp(`^[ -~]{1,${limits.labelCharacters}}$`),
+    `"outboxKey" has 1 to ${limits.labelCharacters} printable ASCII characters.`,
+  );
 
 interface GivenTimes {
   readonly scheduledAt?: number | undefined;
@@ -79,7 +92,15 @@ const timeRules = [
   }),
 ];
 
-/** The same for JSON Schema. */
+const modeNeedsKey = z.refine<{
+  readonly dedupMode?: string | undefined;
+  readonly dedupKey?: string | undefined;
+}>((given) => given.dedupMode === undefined || given.dedupKey !== undefined, {
+  path: ['dedupKey'],
+  message: '"dedupMode" needs a "dedupKey".',
+});
+
+/** The rules of the times, for JSON Schema. */
 const dependentTimes = {
   scheduledAt: { anyOf: [isUnset('scheduledAt'), isUnset('delayMs')] },
   expiresAt: { anyOf: [isUnset('expiresAt'), isUnset('ttlMs')] },
@@ -120,10 +141,19 @@ export const newTask = z
       'With `task`, the default, Spool refuses a repeated `dedupKey` that comes with a different payload, type or thread. With `key`, Spool compares only the key.',
     ),
     dedupMode: orUnset(dedupMode).describe(
-      'What a repeated `dedupKey` does to a task that has not started. `keep`, the default, changes nothing. `replace` sets the new payload. `debounce` sets the new payload and the new time.',
+      'What a repeated `dedupKey` does to a task that has not started. `keep`, the default, changes nothing. `replace` sets the new payload. `debounce` sets the new payload and the new time. If the task has started, both enqueue a new task, and the older task is cancelled instead of being retried.',
+    ),
+    maxDelayMs: orUnset(delayMs).describe(
+      'With the `dedupMode` `debounce`, the task is due at the latest this long after its first enqueue. By default, repeated enqueues can delay it without end.',
     ),
     dedupWindowMs: orUnset(wholeNumber(0, limits.dedupWindowMs)).describe(
       'How long Spool remembers the `dedupKey` of this task. The default is the `dedupWindowMs` of the queue.',
+    ),
+    outboxKey: orUnset(outboxKey).describe(
+      `Identifies the row of an outbox, so that a relay can send the row twice. Spool checks this key before the \`dedupKey\`, and a repeated \`outboxKey\` changes nothing. Max ${limits.labelCharacters} printable ASCII characters.`,
+    ),
+    outboxWindowMs: orUnset(wholeNumber(1, limits.dedupWindowMs)).describe(
+      'How long Spool remembers the `outboxKey` of this task. The default is 30 days.',
     ),
     traceparent: orUnset(traceparent).describe(
       'A W3C trace context that Spool passes on to the worker. The default is the `traceparent` header of the request.',
@@ -132,23 +162,24 @@ export const newTask = z
       'Set it to true if you will wait for the outcome of the task. You then get the outcome even if the queue does not keep finished tasks.',
     ),
   })
-  .check(...timeRules)
-  .refine((given) => given.dedupMode === undefined || given.dedupKey !== undefined, {
-    path: ['dedupKey'],
-    message: '"dedupMode" needs a "dedupKey".',
-  })
+  .check(...timeRules, modeNeedsKey)
   .refine((given) => given.dedupMode !== 'debounce' || (given.delayMs ?? given.scheduledAt) !== undefined, {
     path: ['delayMs'],
     message: 'A debounce needs "delayMs": how long after the last enqueue the task runs.',
   })
+  .refine((given) => given.maxDelayMs === undefined || given.dedupMode === 'debounce', {
+    path: ['maxDelayMs'],
+    message: '"maxDelayMs" needs the "dedupMode" "debounce".',
+  })
+  .refine((given) => given.outboxWindowMs === undefined || given.outboxKey !== undefined, {
+    path: ['outboxKey'],
+    message: '"outboxWindowMs" needs an "outboxKey".',
+  })
   .meta({
     dependentSchemas: {
-      dedupMode: {
-        anyOf: [
-          isUnset('dedupMode'),
-          { properties: { dedupKey: { type: 'string' } }, required: ['dedupKey'] },
-        ],
-      },
+      ...needs('dedupMode', 'dedupKey', { type: 'string' }),
+      ...needs('maxDelayMs', 'dedupMode', { const: 'debounce' }),
+      ...needs('outboxWindowMs', 'outboxKey', { type: 'string' }),
       ...dependentTimes,
     },
   });
@@ -157,22 +188,35 @@ export type NewTask = z.output<typeof newTask>;
 /** A new task before validation. */
 export type NewTaskInput = z.input<typeof newTask>;
 
+const onlyInEnqueues = { maxDelayMs: true, outboxKey: true, outboxWindowMs: true } as const;
+
 /** A task that a completion enqueues (F1). */
-export const followUp = newTask.safeExtend({
-  queue: orUnset(queueName).describe(
-    'The queue of the follow-up. The default is the queue of the completed task.',
-  ),
-  dedupMode: orUnset(
-    z.literal('keep', 'A follow-up cannot replace or debounce a task. Leave "dedupMode" out.'),
-  ),
-});
+export const followUp = z
+  .strictObject(newTask.shape)
+  .omit(onlyInEnqueues)
+  .extend({
+    queue: orUnset(queueName).describe(
+      'The queue of the follow-up. The default is the queue of the completed task.',
+    ),
+    dedupMode: orUnset(
+      z.literal('keep', 'A follow-up cannot replace or debounce a task. Leave "dedupMode" out.'),
+    ),
+  })
+  .check(...timeRules, modeNeedsKey);
 export type FollowUp = z.output<typeof followUp>;
 export type FollowUpInput = z.input<typeof followUp>;
 
 /** The task that is enqueued when a join ends. Its `delayMs` and `ttlMs` count from then. */
 export const finalTask = z
   .strictObject(newTask.shape)
-  .omit({ dedupKey: true, dedupMatch: true, dedupMode: true, dedupWindowMs: true, awaited: true })
+  .omit({
+    ...onlyInEnqueues,
+    dedupKey: true,
+    dedupMatch: true,
+    dedupMode: true,
+    dedupWindowMs: true,
+    awaited: true,
+  })
   .extend({
     queue: orUnset(queueName).describe('The queue of the final task. The default is the queue of the batch.'),
   })
@@ -210,7 +254,9 @@ export const acceptedTask = task.extend({
   deduplicated: z
     .literal(true)
     .optional()
-    .describe('True if the `dedupKey` matched an earlier task, so that Spool enqueued no new task.'),
+    .describe(
+      'True if the `dedupKey` or the `outboxKey` matched an earlier task, so that Spool enqueued no new task.',
+    ),
 });
 
 /** The first task of a `dedupKey` after its deletion or retention. */

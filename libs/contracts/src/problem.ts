@@ -85,7 +85,7 @@ export const problem = z.object({
   code: problemCode,
   detail: z.string(),
   requestId: z.string(),
-  outcome: z.enum(['completed', 'retrying', 'dead']).optional(),
+  outcome: z.enum(['completed', 'retrying', 'dead', 'cancelled']).optional(),
   newId: z.string().optional(),
   taskId: z.string().optional(),
   errors: z.array(z.object({ path: z.string(), message: z.string() })).optional(),

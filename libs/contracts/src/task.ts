@@ -193,6 +193,11 @@ export const taskSummary = z.object({
   forwardedAs: taskId
     .optional()
     .describe('Present on a FORWARDED task. It is the id of the new task in the other queue.'),
+  supersededBy: taskId
+    .optional()
+    .describe(
+      'Present if a newer task with the same `dedupKey` has taken the place of this task. It is the id of the newer task. This task is CANCELLED, or will be unless its attempt completes.',
+    ),
   deadLetter: deadLetterRecord
     .optional()
     .describe(

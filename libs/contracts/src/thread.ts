@@ -64,6 +64,7 @@ export const failureForecast = z.union([
       .describe('The other tasks of the thread would wait for the retry.'),
   }),
   z.object({ outcome: z.literal('dead'), holdsThread: z.literal(true).optional() }),
+  z.object({ outcome: z.literal('cancelled'), supersededBy: taskId }),
 ]);
 export type FailureForecast = z.infer<typeof failureForecast>;
 

@@ -71,3 +71,41 @@ export const decideReplacement = (
   { attempt, scheduledAtMs, mayHaveRun = false }: ReplacedTask,
   debouncedToMs: number | null,
 ): number | null => (attempt > 0 || mayHaveRun ? null : (debouncedToMs ?? scheduledAtMs));
+
+/** The times of a debounced task. */
+export interface Debounce {
+  /** The time that the latest enqueue asks for. */
+  readonly requestedAtMs: number;
+  readonly firstEnqueuedAtMs: number;
+  readonly maxDelayMs?: number | undefined;
+}
+
+/** Returns the time at which a debounced task is due. `maxDelayMs` keeps constant edits from delaying it without end. */
+export const debouncedAtMs = ({
+  requestedAtMs,
+  firstEnqueuedAtMs,
+  maxDelayMs = Infinity,
+}: Debounce): number => Math.min(requestedAtMs, firstEnqueuedAtMs + maxDelayMs);
+
+/** A live task whose dedup key a newer task is about to take. */
+export interface OlderTask {
+  /** Whether both tasks have the same type and the same thread. */
+  readonly isSameWork: boolean;
+  readonly isInJoin: boolean;
+  /** Whether a worker is running the task, or has reserved it. */
+  readonly isWithWorker: boolean;
+}
+
+/**
+ * Decides what a newer task does to the older task, which must not write its older data afterwards. A waiting task is
+ * cancelled. A task that is with a worker is marked, and is cancelled if its attempt does not complete. A join counts
+ * on the work of each of its tasks, so they stay.
+ */
+export const decideSuperseding = ({
+  isSameWork,
+  isInJoin,
+  isWithWorker,
+}: OlderTask): 'cancel' | 'mark' | 'leave' => {
+  if (!isSameWork || isInJoin) return 'leave';
+  return isWithWorker ? 'mark' : 'cancel';
+};

@@ -1,5 +1,5 @@
 /** The outcome with which a worker settled a task. */
-export type SettledOutcome = 'completed' | 'retrying' | 'dead';
+export type SettledOutcome = 'completed' | 'retrying' | 'dead' | 'cancelled';
 
 /** The state of a task for a caller that presents a lease token. */
 export interface TokenState {
@@ -34,7 +34,10 @@ export interface TokenRecord {
   /** The token of the lease that holds the task now. */
   readonly currentToken: string | null;
   /** How the task ended, and the token that settled it; null for a live task. The token is null after a lapse. */
-  readonly ended: { readonly token: string | null; readonly outcome: 'completed' | 'dead' } | null;
+  readonly ended: {
+    readonly token: string | null;
+    readonly outcome: Exclude<SettledOutcome, 'retrying'>;
+  } | null;
   /** Whether a worker has already reported a failed attempt with the token that is being checked. */
   readonly hasFailedAttempt: boolean;
 }

@@ -384,8 +384,8 @@ export const taskControls: readonly Control[] = [
     name: 'the failure that a task died of is not in its history',
     layers: wrongApi(
       'core/change/write-endings.js',
-      "change.kind === 'retrying' || change.kind === 'dead').filter((change)=>!isForgotten",
-      "change.kind === 'retrying').filter((change)=>!isForgotten",
+      'changes.filter(hasFailed)',
+      "changes.filter((change)=>hasFailed(change) && change.kind !== 'dead')",
     ),
     reason: /^model: [^]*history of task/,
     trouble: 'none',

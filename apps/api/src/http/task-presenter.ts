@@ -100,6 +100,7 @@ export const toTaskSummaryResponse = (task: TaskRecord): TaskSummary => ({
   ...optional('restartedFrom', task.restartedFrom),
   ...optional('restartedAs', task.state === 'RESTARTED' ? task.successorId : null),
   ...optional('forwardedAs', task.state === 'FORWARDED' ? task.successorId : null),
+  ...optional('supersededBy', task.supersededBy),
   // The cast is safe, because the service serialised this record from the same type.
   ...optional(
     'deadLetter',

@@ -92,7 +92,7 @@ export interface TaskStep {
   /** When the step ended. Null means now. */
   readonly toMs: number | null;
   /** The outcome of an attempt that ended. */
-  readonly outcome?: 'completed' | 'retrying' | 'dead' | 'lapsed' | 'returned';
+  readonly outcome?: 'completed' | 'retrying' | 'dead' | 'lapsed' | 'returned' | 'cancelled';
 }
 
 /** Sends spans to a collector of traces. */

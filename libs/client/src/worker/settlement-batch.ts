@@ -16,7 +16,9 @@ export interface ExchangeItems {
 }
 
 /** The result of one settlement. */
-type ItemResult = { readonly status: 'ok'; readonly outcome?: 'retrying' | 'dead' } | ItemRefusal;
+type ItemResult =
+  | { readonly status: 'ok'; readonly outcome?: 'retrying' | 'dead' | 'cancelled' | undefined }
+  | ItemRefusal;
 
 /**
  * The codes with which Spool refuses a completion because of its lease or its reservation. Any other code means that

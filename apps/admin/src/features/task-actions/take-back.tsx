@@ -32,6 +32,7 @@ const Effect = ({ task, result }: { readonly task: HeldTask; readonly result: Ta
         task. Spool cannot stop a handler that is already running.
       </li>
       {outcome === 'dead' && <li>It was the last attempt: the task dies.</li>}
+      {outcome === 'cancelled' && <li>A newer task supersedes this task, so it is cancelled.</li>}
       {outcome === 'retrying' && (
         <li>
           Attempt {task.attempt + 1} of {task.maxAttempts} is due{' '}

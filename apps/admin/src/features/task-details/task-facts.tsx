@@ -82,6 +82,7 @@ export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
         'Restarted from': restartedFrom !== undefined && <TaskLink id={restartedFrom} />,
         'Restarted as': restartedAs !== undefined && <RestartLink id={restartedAs} />,
         'Forwarded as': forwardedAs !== undefined && <TaskLink id={forwardedAs} />,
+        'Superseded by': task.supersededBy !== undefined && <TaskLink id={task.supersededBy} />,
         'Forwarded from': deadLetter !== undefined && <TaskLink id={deadLetter.taskId} />,
         Trace: traceId !== undefined && (
           <CopiedId label="trace id" text={traceId}>

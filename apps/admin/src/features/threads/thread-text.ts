@@ -90,7 +90,7 @@ export const describeCompletion = (
 
 /** A forecast is about a failure at the time of its read. The task has not failed since, so its retry moves on too. */
 export const agedForecast = (forecast: FailureForecast, ageMs: number): FailureForecast =>
-  forecast.outcome === 'dead'
+  forecast.outcome !== 'retrying'
     ? forecast
     : { ...forecast, at: isoTime(Date.parse(forecast.at) + Math.max(0, ageMs)) };
 
@@ -102,6 +102,8 @@ export const describeFailure = (
   context: TimeContext,
 ): string => {
   const next = head === 'hidden' ? null : head;
+  if (forecast.outcome === 'cancelled')
+    return `If it fails, it is cancelled, because task ${forecast.supersededBy} supersedes it.`;
   if (forecast.outcome === 'dead') {
     const headNext = next === null ? '' : ` Task ${next.id} ${describeHeadNext(next, context)}`;
     return `If it fails, it is dead: this is its last attempt of ${running.maxAttempts}.${forecast.holdsThread ? ' Spool then holds the thread.' : headNext}`;

@@ -23,6 +23,7 @@ import {
   isFinal,
   type Promotions,
   queueOf,
+  settledTokenOf,
   staysLive,
   type Work,
 } from './changes.js';
@@ -62,7 +63,8 @@ export const changeTasks = async (
   await insertDeaths(work);
   await insertCompletions(work);
   await keepAwaited(work);
-  insertCancelled(transaction.sql, idsOf(changes.filter(isCancellation)), locked.nowMs);
+  const cancelled = changes.filter(isCancellation).map((one) => ({ id: one.id, token: settledTokenOf(one) }));
+  insertCancelled(transaction.sql, cancelled, locked.nowMs);
   const quoted = changes.filter(deletesQuotedTask).map(({ task }) => task);
   if (quoted.length > 0) await noteDeleted(transaction, quoted);
   deleteEnded(work);

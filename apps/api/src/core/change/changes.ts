@@ -3,7 +3,7 @@ import { deadRetentionMsOf } from '@spool/contracts';
 import { type DeadRoute, decideDeadRoute } from '@spool/thread-engine';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { HoldRecord } from '../../store/threads/thread-holds.js';
-import type { LockedTask, LockedTasks, Outcome } from './locked-tasks.js';
+import type { Failure, LockedTask, LockedTasks, Outcome } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { EarlyChoice } from './early-choice.js';
 import type { PlannedMember, ThreadBatch, ThreadPlans } from './thread-plans.js';
@@ -54,8 +54,29 @@ export const changeOf = (locked: LockedTasks, outcome: Outcome): Change => {
   const task = locked.tasks.get(outcome.id);
   if (task === undefined)
     throw new Error(`An outcome names task ${outcome.id}, which this transaction has not locked.`);
-  return { task, queue: queueOf(locked, task), ...outcome };
+  return { task, queue: queueOf(locked, task), ...unlessSuperseded(task, outcome) };
 };
+
+/** Turns the failure or the release of a superseded task into its cancellation (D2). Other outcomes stay as they are. */
+export const unlessSuperseded = ({ supersededBy, lease }: LockedTask, outcome: Outcome): Outcome => {
+  if (supersededBy === null || lease === null || outcome.kind === 'completed' || outcome.kind === 'deleted')
+    return outcome;
+  const cancellation = { kind: 'deleted', id: outcome.id, isCancelled: true } as const;
+  return outcome.kind === 'returned' ? cancellation : { ...cancellation, failure: outcome.failure };
+};
+
+export const hasFailed = <Ended extends Outcome>(
+  outcome: Ended,
+): outcome is Ended & { readonly failure: Failure } =>
+  outcome.kind !== 'completed' && outcome.kind !== 'returned' && outcome.failure !== undefined;
+
+/** The lease token with which a worker reported the failure. Null if the lease lapsed, or no attempt failed. */
+export const settledTokenOf = (change: Change): string | null =>
+  hasFailed(change) && !change.failure.lapsed ? (change.task.lease?.token ?? null) : null;
+
+/** An outcome as responses name it. A lease never ends with any other deletion than that of a superseded task. */
+export const endOfLease = <Kind extends Outcome['kind']>({ kind }: { readonly kind: Kind }) =>
+  kind === 'deleted' ? 'cancelled' : (kind as Exclude<Kind, 'deleted'>);
 
 export const staysLive = (change: Change): change is ChangeTo<'retrying' | 'returned'> =>
   change.kind === 'retrying' || change.kind === 'returned';

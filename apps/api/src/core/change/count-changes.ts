@@ -6,7 +6,16 @@ import type { JoinTotals } from '../../store/joins/join-counts.js';
 import { isLimited } from '../../store/queues/queues.js';
 import type { TaskStep } from '../../telemetry/tracing.js';
 import type { LockedTask, LockedTasks } from './locked-tasks.js';
-import { type Change, type FinalChange, isFinal, isRetained, routeOf, type Work } from './changes.js';
+import {
+  type Change,
+  endOfLease,
+  type FinalChange,
+  hasFailed,
+  isFinal,
+  isRetained,
+  routeOf,
+  type Work,
+} from './changes.js';
 
 /**
  * Subtracts each task from the counter for its old state, and counts the completed and dead tasks that are retained.
@@ -53,7 +62,7 @@ export const recordStats = ({
   changes,
 }: Work): void => {
   for (const change of changes) {
-    if (change.kind === 'returned' || change.kind === 'deleted') continue;
+    if (change.kind !== 'completed' && !hasFailed(change)) continue;
     const { queueId, lease, sharedRunMs } = change.task;
     const mark = { taskId: change.id, atMs: locked.nowMs };
     // An expired task dies without an attempt. Record its error only if alerts cannot rely on finding it in the DLQ.
@@ -97,23 +106,18 @@ const ranBeforeEarlierArrival = (
   return overtakeOf({ taskId: id, attempt, restartedFrom }, later) !== null;
 };
 
-const stepOf = (change: Exclude<Change, { kind: 'deleted' }>): Pick<TaskStep, 'kind' | 'outcome'> => {
-  switch (change.kind) {
-    case 'completed':
-      return { kind: 'complete', outcome: 'completed' };
-    case 'returned':
-      return { kind: 'release', outcome: 'returned' };
-    case 'retrying':
-    case 'dead':
-      return { kind: 'fail', outcome: change.failure.lapsed ? 'lapsed' : change.kind };
-  }
+const stepOf = (change: Change): Pick<TaskStep, 'kind' | 'outcome'> => {
+  const outcome = endOfLease(change);
+  if (hasFailed(change)) return { kind: 'fail', outcome: change.failure.lapsed ? 'lapsed' : outcome };
+  return { kind: change.kind === 'completed' ? 'complete' : 'release', outcome };
 };
 
 /** Records a trace step for each attempt that ended, if its task is traced. */
 export const recordSteps = ({ transaction: { steps }, locked, changes }: Work): void => {
   for (const change of changes) {
     const { task, queue } = change;
-    if (change.kind === 'deleted' || task.traceparent === null || task.lease === null) continue;
+    if (task.traceparent === null || task.lease === null) continue;
+    if (change.kind === 'deleted' && task.supersededBy === null) continue;
     steps.push({
       ...stepOf(change),
       traceparent: task.traceparent,

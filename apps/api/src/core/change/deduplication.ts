@@ -1,116 +1,107 @@
-import { createHash } from 'node:crypto';
 import { limits, type NewTask } from '@spool/contracts';
-import {
-  decideReplacement,
-  deduplicate,
-  type DeduplicatedTask,
-  type DedupRequest,
-  expiryOf,
-  type KnownTask,
-} from '@spool/thread-engine';
-import { changeTasks } from './change-tasks.js';
+import { deduplicate, type DedupRequest, type KnownTask } from '@spool/thread-engine';
+import { type AcceptedTask, digestOf, requireNoConflict, requireSameWork } from './dedup-conflicts.js';
 import { threadIn } from './insert.js';
-import { loadLockedTasks, type LockedTasks, type Outcome } from './locked-tasks.js';
+import { applyOutboxKeys, type FirstSending, storedOutboxKeyOf } from './outbox-keys.js';
+import { type Candidate, replaceOlder, type Replacements, type StoredTask } from './replacement.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
-import type { Sql } from '../../database/pipelined-session.js';
-import { comparableText } from '../../shared/exact-json.js';
 import { SpoolError } from '../../shared/spool-error.js';
-import { openDedupWindows, type QueueKey } from '../../store/tasks/dedup-keys.js';
-import { updateExpiries } from '../../store/tasks/expiry-checks.js';
-import { hasReserved } from '../../store/leases/leases.js';
+import type { DedupWindow, QueueKey, StoredKeys } from '../../store/tasks/dedup-keys.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
-import type { TaskInsert } from '../../store/tasks/task-inserts.js';
-import { updatePayloads } from '../../store/tasks/tasks.js';
 import { lockOrCreateThreads } from '../../store/threads/threads.js';
 
-/** A task from an enqueue request, with the id of the row that it created or replaced. */
-export interface StoredTask extends Pick<TaskInsert, 'enqueuedAtMs' | 'scheduledAtMs'> {
-  readonly id: string;
-  readonly task: NewTask;
-  readonly queue: QueueRecord;
-}
-
-/** The tasks of a request after their dedup keys were applied. */
-export interface Deduplicated {
+/** The tasks of a request after their outbox keys and dedup keys were applied. */
+export interface Deduplicated extends Replacements {
   /** For each task in the request, in order: whether it is new, or which task it duplicates. */
   readonly sources: readonly AcceptedTask[];
   /** The tasks to insert. */
   readonly fresh: readonly NewTask[];
-  readonly replaced: readonly StoredTask[];
+  readonly firstSendings: readonly FirstSending[];
 }
 
 /** Whether a task asks to replace a waiting task that has the same dedup key. */
 export const isReplacing = ({ dedupMode = 'keep' }: NewTask): boolean => dedupMode !== 'keep';
 
-export const hasDedupKey = ({ dedupKey }: NewTask): boolean => dedupKey !== undefined;
+/** Whether a task has a key by which it can be a duplicate. */
+export const hasDedupKey = ({ dedupKey, outboxKey }: NewTask): boolean =>
+  dedupKey !== undefined || outboxKey !== undefined;
 
-/** The result for a request without dedup keys, in which every task is new. */
+const noReplacements: Replacements = { replaced: [], superseded: [] };
+
+/** The result for a request without keys, in which every task is new. */
 export const allNew = (fresh: readonly NewTask[]): Deduplicated => ({
   sources: fresh.map((_, index) => ({ kind: 'new', index })),
   fresh,
-  replaced: [],
+  firstSendings: [],
+  ...noReplacements,
 });
 
-/** Returns the dedup keys that must be locked to enqueue these tasks. */
+/** Returns the keys that must be locked to enqueue these tasks. */
 export const keysOf = (queue: QueueRecord, tasks: readonly NewTask[]): QueueKey[] =>
-  tasks.flatMap((task) =>
-    task.dedupKey === undefined || windowMsOf(task, queue) === 0
-      ? []
-      : { queueId: queue.id, key: task.dedupKey },
-  );
+  tasks
+    .flatMap((task) => [storedOutboxKeyOf(task), windowMsOf(task, queue) === 0 ? null : task.dedupKey])
+    .filter((key) => typeof key === 'string')
+    .map((key) => ({ queueId: queue.id, key }));
 
 /**
- * Finds which tasks are new, and replaces waiting tasks if `dedupMode` asks for that. The caller must have locked the
- * dedup keys. Throws `dedup_conflict` if a key already belongs to a different task.
+ * Finds which tasks are new, and replaces or supersedes older tasks if `dedupMode` asks for that. The caller must have
+ * locked the keys. Throws `dedup_conflict` if a key already belongs to a different task.
  */
-export const applyDedupKeys = async (
+export const applyKeys = async (
+  transaction: TaskTransaction,
+  queue: QueueRecord,
+  tasks: readonly NewTask[],
+  stored: StoredKeys = { open: new Map(), kept: new Map() },
+): Promise<Deduplicated> => {
+  const { sendings, firstSendings } = applyOutboxKeys(tasks, stored.open);
+  const unseen = tasks.filter((_task, index) => sendings[index]?.kind === 'new');
+  const ofUnseen = await applyDedupKeys(transaction, queue, unseen, stored);
+  const sources = sendings.map((sending): AcceptedTask => {
+    const source = sending.kind === 'known' ? sending : ofUnseen.sources[sending.index];
+    if (source === undefined) throw new Error('A task of the request was not deduplicated.');
+    return sending.kind === 'repeated' && source.kind === 'new' ? { ...source, kind: 'repeated' } : source;
+  });
+  return { ...ofUnseen, sources, firstSendings };
+};
+
+const applyDedupKeys = async (
   transaction: TaskTransaction,
   queue: QueueRecord,
   given: readonly NewTask[],
-  firstTasks: ReadonlyMap<string, KnownTask> | undefined,
-): Promise<Deduplicated> => {
+  { open, kept }: StoredKeys,
+): Promise<Omit<Deduplicated, 'firstSendings'>> => {
   const keyed = given.map((task) => (windowMsOf(task, queue) === 0 ? withoutKey(queue, task) : task));
-  const known = new Map(firstTasks);
+  const known = new Map(open);
   const tasks = withLastReplacements(keyed);
-  const candidates = new Map<string, NewTask>();
-  for (const task of tasks.filter(isReplacing)) {
-    const first = known.get(keyOf(task));
-    if (first !== undefined) candidates.set(first.taskId, task);
-    known.delete(keyOf(task));
-  }
+  const candidates = [...new Set(tasks.filter(isReplacing))].flatMap((task): Candidate | [] => {
+    const id = open.get(keyOf(task))?.taskId ?? kept.get(keyOf(task));
+    return id === undefined ? [] : { id, task, isWindowOpen: open.has(keyOf(task)) };
+  });
+  for (const { task } of candidates) known.delete(keyOf(task));
   const unreplaced = sortByKeys(tasks, known);
-  if (candidates.size === 0) return { ...unreplaced, replaced: [] };
+  if (candidates.length === 0) return { ...unreplaced, ...noReplacements };
   // To keep the lock order, lock the threads of new and replaced tasks together, before locking any task.
   const threads = unreplaced.fresh.flatMap((task) => threadIn(queue, task.threadId) ?? []);
   if (threads.length > 0) lockOrCreateThreads(transaction.sql, threads);
-  const replaced = await replaceWaiting(transaction, queue, candidates);
-  for (const { id, task } of replaced) known.set(keyOf(task), { taskId: id, digest: null });
-  return { ...sortByKeys(tasks, known), replaced };
+  const replacements = await replaceOlder(transaction, queue, candidates);
+  for (const { id, task } of replacements.replaced) known.set(keyOf(task), { taskId: id, digest: null });
+  return { ...sortByKeys(tasks, known), ...replacements };
 };
 
 /**
- * Starts each stored task's dedup window, the period in which tasks with the same dedup key count as duplicates. If the
- * task's `dedupMode` allows replacing, the window is extended by the task's delay.
+ * Returns each stored task's dedup window, the period in which tasks with the same dedup key count as duplicates. If the
+ * task's `dedupMode` allows replacing, the window is extended by the task's delay, and the key is kept while the task
+ * is live.
  */
-export const openWindows = (sql: Sql, stored: readonly StoredTask[]): void => {
-  const windows = stored.flatMap(({ id, task, queue, enqueuedAtMs, scheduledAtMs }) => {
+export const windowsOf = (stored: readonly StoredTask[]): DedupWindow[] =>
+  stored.flatMap(({ id, task, queue, enqueuedAtMs, scheduledAtMs }) => {
     const dedup = toDedupRequest(task);
-    const delayMs = isReplacing(task)
-      ? Math.min(limits.delayMs, Math.max(0, scheduledAtMs - enqueuedAtMs))
-      : 0;
-    return dedup === null
-      ? []
-      : [
-          {
-            ...dedup,
-            queueId: queue.id,
-            taskId: id,
-            expiresAtMs: enqueuedAtMs + delayMs + windowMsOf(task, queue),
-          },
-        ];
+    if (dedup === null) return [];
+    const isKeptWhileLive = isReplacing(task);
+    const delayMs = isKeptWhileLive ? Math.min(limits.delayMs, Math.max(0, scheduledAtMs - enqueuedAtMs)) : 0;
+    const expiresAtMs = enqueuedAtMs + delayMs + windowMsOf(task, queue);
+    return { ...dedup, queueId: queue.id, taskId: id, expiresAtMs, isKeptWhileLive };
   });
-  openDedupWindows(sql, windows);
-};
 
 export const windowMsOf = (task: NewTask, queue: QueueRecord): number =>
   task.dedupWindowMs ?? queue.configuration.dedupWindowMs;
@@ -134,7 +125,7 @@ const keyOf = ({ dedupKey = '' }: NewTask): string => dedupKey;
 const sortByKeys = (
   tasks: readonly NewTask[],
   known: ReadonlyMap<string, KnownTask>,
-): Omit<Deduplicated, 'replaced'> => {
+): Pick<Deduplicated, 'sources' | 'fresh'> => {
   const sources = deduplicate(tasks.map(toDedupRequest), known).map(requireNoConflict);
   return { sources, fresh: tasks.filter((_task, index) => sources[index]?.kind === 'new') };
 };
@@ -152,96 +143,8 @@ export const withLastReplacements = (tasks: readonly NewTask[]): NewTask[] => {
   });
 };
 
-/**
- * Replaces waiting tasks. `candidates` maps the id of an existing task to its replacement. Tasks that have started or
- * were moved to another queue are skipped.
- */
-const replaceWaiting = async (
-  transaction: TaskTransaction,
-  queue: QueueRecord,
-  candidates: ReadonlyMap<string, NewTask>,
-): Promise<StoredTask[]> => {
-  const locked = await loadLockedTasks(transaction, [...candidates.keys()], { areLeased: false });
-  const replaced = [...candidates]
-    .filter(([id]) => locked.tasks.get(id)?.queueId === queue.id)
-    .flatMap(([id, task]) => replacementOf(locked, id, task) ?? [])
-    .map((replacement) => ({ queue, ...replacement }));
-  const payloads = replaced.map(({ id, task: { payload } }) => ({ id, payload }));
-  await updatePayloads(transaction.sql, payloads);
-  const expiries = replaced
-    .map(({ id, task, scheduledAtMs }) => {
-      const terms = { expiresAtMs: task.expiresAt ?? null, ttlMs: task.ttlMs ?? queue.configuration.ttlMs };
-      return { id, expiresAtMs: expiryOf(terms, scheduledAtMs, locked.nowMs) };
-    })
-    .filter(({ id, expiresAtMs }) => expiresAtMs !== locked.tasks.get(id)?.expiresAtMs);
-  updateExpiries(transaction.sql, expiries);
-  const moves = replaced
-    .filter(({ task }) => task.dedupMode === 'debounce')
-    .map(({ id, scheduledAtMs }): Outcome => ({ kind: 'returned', id, scheduledAtMs, attempt: 0 }));
-  await changeTasks(transaction, locked, moves);
-  return replaced;
-};
-
-const replacementOf = (
-  { tasks, leases, nowMs }: LockedTasks,
-  id: string,
-  task: NewTask,
-): Omit<StoredTask, 'queue'> | null => {
-  const live = tasks.get(id);
-  if (live === undefined) return null;
-  const requestedAtMs = task.scheduledAt ?? nowMs + (task.delayMs ?? 0);
-  const mayHaveRun = live.isPossiblyRun || hasReserved(leases.get(live.threadKey ?? ''), id);
-  const scheduledAtMs = decideReplacement(
-    { mayHaveRun, ...live },
-    task.dedupMode === 'debounce' ? requestedAtMs : null,
-  );
-  if (scheduledAtMs === null) return null;
-  requireSameWork(task, live, id);
-  return { id, task, scheduledAtMs, enqueuedAtMs: nowMs };
-};
-
-/** Throws `dedup_conflict` unless a replacement has the same type and thread as the task that it replaces. */
-const requireSameWork = (
-  task: NewTask,
-  { type = null, threadId = null }: Pick<NewTask, 'type' | 'threadId'>,
-  taskId: string | null,
-): void => {
-  if (type === (task.type ?? null) && threadId === (task.threadId ?? null)) return;
-  throw dedupConflict(
-    keyOf(task),
-    taskId,
-    'type or thread, which a replacement cannot change: send another key.',
-  );
-};
-
-const dedupConflict = (key: string, taskId: string | null, difference: string): SpoolError => {
-  const first = taskId === null ? 'another task of this request' : `task ${taskId}`;
-  const detail = `The dedupKey "${key}" belongs to ${first}, with another ${difference}`;
-  return new SpoolError('dedup_conflict', detail, taskId === null ? {} : { facts: { taskId } });
-};
-
 /** Returns a task's dedup key with a hash of its payload, type and thread. Null if the task has no dedup key. */
-export const toDedupRequest = ({
-  dedupKey,
-  dedupMatch,
-  payload,
-  type,
-  threadId,
-}: NewTask): DedupRequest | null => {
-  if (dedupKey === undefined) return null;
-  const digest = createHash('sha256')
-    .update(JSON.stringify([type ?? null, threadId ?? null]))
-    .update(comparableText(payload))
-    .digest('hex');
-  return { key: dedupKey, digest, isKeyEnough: dedupMatch === 'key' };
-};
-
-/** A deduplication result other than a conflict: the task is new or a duplicate. */
-export type AcceptedTask = Exclude<DeduplicatedTask, { readonly kind: 'conflict' }>;
-
-/** Throws `dedup_conflict` if the task's dedup key already belongs to a different task. */
-export const requireNoConflict = (source: DeduplicatedTask): AcceptedTask => {
-  if (source.kind !== 'conflict') return source;
-  const difference = 'payload, type or thread: send another key, or "dedupMatch": "key" to get that task.';
-  throw dedupConflict(source.key, source.taskId, difference);
-};
+export const toDedupRequest = (task: NewTask): DedupRequest | null =>
+  task.dedupKey === undefined
+    ? null
+    : { key: task.dedupKey, digest: digestOf(task), isKeyEnough: task.dedupMatch === 'key' };

@@ -20,7 +20,8 @@ import {
   type ThreadIdentity,
 } from '../../store/threads/threads.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
-import { requireNoConflict, toDedupRequest, windowMsOf } from './deduplication.js';
+import { requireNoConflict } from './dedup-conflicts.js';
+import { toDedupRequest, windowMsOf } from './deduplication.js';
 import { threadIn } from './insert.js';
 import type { Admission } from './report-order.js';
 import type { SettleItem } from './settle.js';
@@ -122,7 +123,7 @@ const lockKeys = async (sql: Sql, targeted: readonly TargetedTask[]): Promise<Ma
   );
   const known = [...(await lockDedupKeys(sql, keys))];
   return new Map(
-    known.flatMap(([id, ofQueue]) => [...ofQueue].map(([key, first]) => [keyIn({ id }, key), first])),
+    known.flatMap(([id, { open }]) => [...open].map(([key, first]) => [keyIn({ id }, key), first])),
   );
 };
 

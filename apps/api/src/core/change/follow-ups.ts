@@ -4,11 +4,13 @@ import { coversQueue } from '../../shared/caller.js';
 import { idsOf, indexBy } from '../../shared/collections.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { markAwaited } from '../../store/tasks/awaited-outcomes.js';
+import { openDedupWindows } from '../../store/tasks/dedup-keys.js';
 import { storeFollowUpIds } from '../../store/tasks/follow-up-ids.js';
 import type { LockedTask, LockedTasks } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { queueOf } from './changes.js';
-import { openWindows, requireNoConflict } from './deduplication.js';
+import { requireNoConflict } from './dedup-conflicts.js';
+import { windowsOf } from './deduplication.js';
 import type { FollowUpTargets, TargetedTask } from './follow-up-targets.js';
 import { type Arrival, arrivalOf, insertPlaced, type Placement, placeTasks } from './insert.js';
 import type { SettleItem, SettleResult } from './settle.js';
@@ -102,10 +104,7 @@ const insertFollowUps = async (
     const [id, placed] = [newIds[index], placement.tasks[index]];
     return id === undefined || placed === undefined ? [] : { ...placed.row, ...followUp, id };
   });
-  openWindows(
-    transaction.sql,
-    stored.filter(({ dedup }) => dedup !== null),
-  );
+  openDedupWindows(transaction.sql, windowsOf(stored.filter(({ dedup }) => dedup !== null)));
   markAwaited(transaction.sql, idsOf(stored.filter(({ task }) => task.awaited === true)));
   transaction.followUps += fresh.length;
   return {

@@ -60,6 +60,8 @@ export type Outcome =
       readonly id: string;
       /** The task is kept as CANCELLED, with its history (R26). */
       readonly isCancelled?: true;
+      /** The failed attempt that cancels a superseded task (D2). */
+      readonly failure?: Failure;
     };
 
 /** A locked live task. `lease` is null if the task is not running. */

@@ -15,7 +15,7 @@ import type { LockedTask, LockedTasks, Outcome } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { type AttemptEnd, countInBreakers } from './breakers.js';
 import { changeTasks, promotedFor } from './change-tasks.js';
-import { type ChangeOptions, keepsTask } from './changes.js';
+import { type ChangeOptions, endOfLease, keepsTask, unlessSuperseded } from './changes.js';
 import { failedOutcome, reportedSignOf } from './failure.js';
 import { refusalOf, withTokenStates } from './token-states.js';
 import { failureOf, resultErrorOf } from './worker-texts.js';
@@ -30,6 +30,7 @@ export type SettleItem = { readonly audit: AuditContext } & (
 /** The result of settling one task: either its outcome and its thread's new head, or the reason for the refusal. */
 export type SettleResult =
   | {
+      readonly task: LockedTask;
       readonly outcome: Outcome;
       readonly promoted: { readonly promoted?: string };
       readonly followUpIds?: string[] | undefined;
@@ -60,7 +61,7 @@ export const settleLocked = async (
   return decided.map((one): SettleResult => {
     if (one.refusal !== null) return one;
     const { task, outcome, item } = one;
-    return { outcome, promoted: promotedFor(promotions, task, item.audit.caller), refusal: null };
+    return { task, outcome, promoted: promotedFor(promotions, task, item.audit.caller), refusal: null };
   });
 };
 
@@ -101,7 +102,12 @@ const decideItems = (
     if (check.kind !== 'current') return { refusal: refusalOf(id, check) };
     const task = refunded.get(id) ?? locked.tasks.get(id);
     if (task === undefined) throw new Error(`Task ${id} is held but was not locked.`);
-    const decided = { item, task, outcome: decideItem(locked, task, item), refusal: null };
+    const decided = {
+      item,
+      task,
+      outcome: unlessSuperseded(task, decideItem(locked, task, item)),
+      refusal: null,
+    };
     accepted.set(id, decided);
     return decided;
   });
@@ -135,7 +141,7 @@ export const endedLeaseOf = (
   { item, outcome }: Pick<Accepted, 'item' | 'outcome'>,
 ): EndedLease => ({
   token: item.leaseToken,
-  settledOutcome: outcome.kind === 'returned' || outcome.kind === 'deleted' ? null : outcome.kind,
+  settledOutcome: item.kind === 'release' || outcome.kind === 'returned' ? null : endOfLease(outcome),
   isTaskKept: keepsTask(locked, outcome),
 });
 
@@ -147,7 +153,7 @@ const recordAudit = (
 ): void => {
   const audited = accepted.filter(({ item }) => item.audit.isAudited);
   for (const [audit, settled] of groupBy(audited, ({ item }) => item.audit)) {
-    const byOutcome = groupBy(settled, ({ outcome }) => outcome.kind);
+    const byOutcome = groupBy(settled, ({ outcome }) => endOfLease(outcome));
     recordAuditOfTasks(sql, audit, {
       ids: settled.map(({ task }) => task.id),
       queues: settled.map(({ task }) => queues.get(task.queueId)?.name ?? ''),

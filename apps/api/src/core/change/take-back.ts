@@ -13,6 +13,7 @@ import {
 } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks, promotedFor } from './change-tasks.js';
+import { endOfLease, unlessSuperseded } from './changes.js';
 import { failedOutcome } from './failure.js';
 
 /** The failure recorded when an operator takes a task back. No worker reported it, so it counts as a lapse. */
@@ -60,7 +61,7 @@ const resultOf = (
 ): TakeBackResult => ({
   id: task.id,
   status: 'ok',
-  outcome: outcome.kind === 'returned' || outcome.kind === 'retrying' ? outcome.kind : 'dead',
+  outcome: endOfLease(outcome) as TakeBackResult['outcome'],
   workerId: task.lease?.workerId ?? '',
   ...('scheduledAtMs' in outcome ? { scheduledAt: isoTime(outcome.scheduledAtMs) } : {}),
   ...promoted,
@@ -72,7 +73,7 @@ const recordTakeBack = (
   taken: readonly TakenTask[],
   { reason, audit }: { readonly reason: string | null; readonly audit: AuditContext },
 ): void => {
-  const byOutcome = groupBy(taken, ({ outcome }) => outcome.kind);
+  const byOutcome = groupBy(taken, ({ outcome }) => endOfLease(outcome));
   const workers = new Set(taken.map(({ task }) => task.lease?.workerId ?? ''));
   recordAuditOfTasks(sql, audit, {
     ids: idsOf(taken.map(({ task }) => task)),
@@ -104,7 +105,7 @@ export const takeBack = async (
     const leaseStartedAtMs = taken.has(id) ? null : (task.lease?.startedAtMs ?? null);
     const decision = decideTakeBack({ leaseStartedAtMs, meantStartedAtMs: leaseStartedAt, countsAttempt });
     if (decision === 'task_not_in_progress' || decision === 'lease_lost') return refuse(id, decision);
-    const one = { task, outcome: outcomeOf(locked, task, decision) };
+    const one = { task, outcome: unlessSuperseded(task, outcomeOf(locked, task, decision)) };
     taken.set(id, one);
     return one;
   });

@@ -62,8 +62,15 @@ export const withTokenStates = async <Token extends PresentedToken>(
 interface EndedTask {
   readonly queueId: number;
   readonly token: string | null;
-  readonly outcome: 'completed' | 'dead';
+  readonly outcome: 'completed' | 'dead' | 'cancelled';
 }
+
+const outcomeOfState = {
+  COMPLETED: 'completed',
+  CANCELLED: 'cancelled',
+  RESTARTED: 'dead',
+  FORWARDED: 'dead',
+} as const;
 
 const readEnded = async (sql: Sql, ids: readonly string[]): Promise<Map<string, EndedTask>> => {
   const ended = new Map<string, EndedTask>();
@@ -71,7 +78,7 @@ const readEnded = async (sql: Sql, ids: readonly string[]): Promise<Map<string, 
     ended.set(id, { queueId, token: settledToken, outcome: 'dead' });
   }
   for (const [id, { queueId, settledToken, state }] of await readFinished(sql, ids)) {
-    ended.set(id, { queueId, token: settledToken, outcome: state === 'COMPLETED' ? 'completed' : 'dead' });
+    ended.set(id, { queueId, token: settledToken, outcome: outcomeOfState[state] });
   }
   return ended;
 };

@@ -23,19 +23,17 @@ import { readPayloads } from '../../store/tasks/tasks.js';
 import type { LockedTask, LockedTasks } from './locked-tasks.js';
 import {
   type ChangeTo,
+  hasFailed,
   isCancellation,
   isFinal,
   isForgotten,
   isRetained,
   routeOf,
+  settledTokenOf,
   targetOf,
   type Work,
 } from './changes.js';
 import { insertCopies, type TaskCopy } from './task-copies.js';
-
-/** The lease token with which a worker reported the fatal failure. Null if the lease lapsed or there was none. */
-const settledTokenOf = ({ failure, task }: ChangeTo<'dead'>): string | null =>
-  failure.lapsed ? null : (task.lease?.token ?? null);
 
 /**
  * Applies each queue's dead-letter policy (R6): a dead task is stored in the DLQ, forwarded to another queue, or
@@ -204,9 +202,7 @@ export const deleteEnded = ({ transaction, locked, changes }: Work): void => {
 
 /** Records failed attempts in the tasks' histories, except for dead tasks that their queue discards. */
 export const insertFailures = ({ transaction, locked, changes }: Work): void => {
-  const failures = changes
-    .filter((change) => change.kind === 'retrying' || change.kind === 'dead')
-    .filter((change) => !isForgotten(locked, change));
+  const failures = changes.filter(hasFailed).filter((change) => !isForgotten(locked, change));
   storeLapses(
     transaction.sql,
     failures

@@ -33,6 +33,7 @@ export const completeResultOf = (settled: SettleResult): CompleteResult | ItemRe
 export const failResultOf = (settled: SettleResult): FailResult | ItemRefusal => {
   if (settled.refusal !== null) return settled.refusal;
   const { outcome, promoted } = settled;
+  if (outcome.kind === 'deleted') return { id: outcome.id, status: 'ok', outcome: 'cancelled', ...promoted };
   if (outcome.kind !== 'retrying') return { id: outcome.id, status: 'ok', outcome: 'dead', ...promoted };
   const scheduledAt = isoTime(outcome.scheduledAtMs);
   return { id: outcome.id, status: 'ok', outcome: 'retrying', scheduledAt, ...promoted };
@@ -40,9 +41,11 @@ export const failResultOf = (settled: SettleResult): FailResult | ItemRefusal =>
 
 const releaseResultOf = (settled: SettleResult): ReleaseResult | ItemRefusal => {
   if (settled.refusal !== null) return settled.refusal;
-  const { outcome, promoted } = settled;
-  if (outcome.kind !== 'returned') throw new Error(`The release of task ${outcome.id} was ${outcome.kind}.`);
-  return { id: outcome.id, status: 'ok', scheduledAt: isoTime(outcome.scheduledAtMs), ...promoted };
+  const { task, outcome, promoted } = settled;
+  const released = { id: task.id, status: 'ok' } as const;
+  return outcome.kind === 'returned'
+    ? { ...released, scheduledAt: isoTime(outcome.scheduledAtMs), ...promoted }
+    : { ...released, scheduledAt: isoTime(task.scheduledAtMs), outcome: 'cancelled', ...promoted };
 };
 
 /** Completes, fails and releases tasks. */

@@ -2,10 +2,9 @@
  * Validates the enqueue calls that share a transaction. Refusing a call rolls the transaction back, so that the call
  * leaves no dedup key or idempotency key behind.
  */
-import type { KnownTask } from '@spool/thread-engine';
 import {
   allNew,
-  applyDedupKeys,
+  applyKeys,
   type Deduplicated,
   hasDedupKey,
   keysOf,
@@ -17,7 +16,7 @@ import { requireSharedThreads } from '../../shared/caller.js';
 import { groupBy, indexBy } from '../../shared/collections.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
 import { readLiveCounts } from '../../store/queues/counters.js';
-import { lockDedupKeys } from '../../store/tasks/dedup-keys.js';
+import { lockDedupKeys, type StoredKeys } from '../../store/tasks/dedup-keys.js';
 import {
   lockQueueShared,
   lockQueuesShared,
@@ -144,7 +143,7 @@ export const deduplicateByQueue = async (
       deduplicated.push({
         queue,
         calls: ofQueue,
-        ...(await applyDedupKeys(transaction, queue, tasks, known.get(queue.id))),
+        ...(await applyKeys(transaction, queue, tasks, known.get(queue.id))),
       });
     return deduplicated;
   } catch (error) {
@@ -165,12 +164,12 @@ export const deduplicateByQueue = async (
 const findConflicts = async (
   transaction: TaskTransaction,
   parts: readonly Pick<QueueEnqueues, 'queue' | 'calls'>[],
-  known: ReadonlyMap<number, ReadonlyMap<string, KnownTask>>,
+  known: ReadonlyMap<number, StoredKeys>,
 ): Promise<Refusal[]> => {
   const refusals: Refusal[] = [];
   for (const { queue, calls } of parts)
     for (const call of calls)
-      await applyDedupKeys(transaction, queue, call.tasks, known.get(queue.id)).catch((error: unknown) =>
+      await applyKeys(transaction, queue, call.tasks, known.get(queue.id)).catch((error: unknown) =>
         refusals.push(refusalOf(call, error)),
       );
   return refusals;

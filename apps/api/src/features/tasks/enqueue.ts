@@ -22,7 +22,10 @@ import { markChanged } from '../../store/events/changes.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { InsertedIds } from '../../store/tasks/task-inserts.js';
 import { readWholeTasks } from '../../store/tasks/whole-tasks.js';
-import { type AcceptedTask, hasDedupKey, isReplacing, openWindows } from '../../core/change/deduplication.js';
+import { type DedupWindow, openDedupWindows } from '../../store/tasks/dedup-keys.js';
+import { markSuperseded } from '../../store/tasks/superseded-tasks.js';
+import type { AcceptedTask } from '../../core/change/dedup-conflicts.js';
+import { hasDedupKey, isReplacing, windowsOf } from '../../core/change/deduplication.js';
 import {
   allNewByQueue,
   deduplicateByQueue,
@@ -106,7 +109,9 @@ export const enqueueIn = async (
   await early?.lease(ids);
   const inserted = { parts, placed: placement.tasks, ids };
   return {
-    repeated: isPlain ? noRepeated : await recordIds(transaction.sql, await byQueue(inserted)),
+    repeated: isPlain
+      ? noRepeated
+      : await recordIds(transaction.sql, await byQueue(inserted), placement.schedule.nowMs),
     ...inserted,
   };
 };
@@ -143,17 +148,29 @@ const idOf = (source: AcceptedTask, ids: readonly string[]): string =>
   source.kind === 'known' ? source.taskId : at(ids, source.index);
 
 /**
- * Writes the rows that refer to task ids: dedup windows, awaited marks and audit entries. Returns a lookup for the
- * tasks of earlier transactions that have duplicates.
+ * Writes the rows that refer to task ids: dedup windows, superseded tasks, awaited marks and audit entries. Returns a
+ * lookup for the tasks of earlier transactions that have duplicates.
  */
-const recordIds = async (sql: Sql, parts: readonly EnqueuedInQueue[]): Promise<RepeatedTasks> => {
+const recordIds = async (
+  sql: Sql,
+  parts: readonly EnqueuedInQueue[],
+  nowMs: number,
+): Promise<RepeatedTasks> => {
   const stored = parts.flatMap(({ queue, fresh, replaced, placed, ids }) => [
     ...replaced,
     ...fresh.map((task, index) => ({ id: at(ids, index), task, queue, ...at(placed, index).row })),
   ]);
-  openWindows(sql, stored);
+  openDedupWindows(sql, [...windowsOf(stored), ...parts.flatMap((part) => outboxWindowsOf(part, nowMs))]);
+  markSuperseded(
+    sql,
+    parts.flatMap(({ superseded, fresh, ids }) =>
+      superseded.map((older) => ({ ...older, newerId: at(ids, fresh.indexOf(older.task)) })),
+    ),
+  );
   markAwaited(sql, idsOf(stored.filter(({ task }) => task.awaited === true)));
-  const replacing = parts.filter(({ replaced }) => replaced.length > 0).map(({ queue }) => queue.id);
+  const replacing = parts
+    .filter(({ replaced, superseded }) => replaced.length + superseded.length > 0)
+    .map(({ queue }) => queue.id);
   if (replacing.length > 0) await markChanged(sql, 'tasks', replacing);
   const repeated = await readRepeated(
     sql,
@@ -164,6 +181,20 @@ const recordIds = async (sql: Sql, parts: readonly EnqueuedInQueue[]): Promise<R
   for (const part of parts) recordAudit(sql, part);
   return repeated;
 };
+
+/** Remembers each outbox key with the task that its row became, or that its row was merged into. */
+const outboxWindowsOf = (
+  { queue, firstSendings, sources, ids }: EnqueuedInQueue,
+  nowMs: number,
+): DedupWindow[] =>
+  firstSendings.map(({ key, digest, index, windowMs }) => ({
+    queueId: queue.id,
+    key,
+    digest,
+    taskId: idOf(at(sources, index), ids),
+    expiresAtMs: nowMs + windowMs,
+    isKeptWhileLive: false,
+  }));
 
 const recordAudit = (sql: Sql, { queue, calls, sources, ids }: EnqueuedInQueue): void => {
   for (const [{ tasks, audit }, ofCall] of byCall(calls, sources)) {

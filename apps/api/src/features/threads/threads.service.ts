@@ -225,6 +225,8 @@ const forecastFailure = async (
   caller: Caller,
 ): Promise<Pick<Thread, 'ifItFails'>> => {
   if (running === null || !coversQueue(caller, running.queue)) return {};
+  const { supersededBy } = running;
+  if (supersededBy !== null) return { ifItFails: { outcome: 'cancelled', supersededBy } };
   const queue = (await readQueues(sql, [running.queueId])).get(running.queueId);
   if (queue === undefined) return {};
   const { attempt, maxAttempts } = running;

@@ -50,13 +50,25 @@ export const byIds =
     [idValues(rows.map(({ id }) => id)), ...values],
   ];
 
+/** An expired row of a table with keys in queues. */
+export interface ExpiredKey {
+  readonly queue_id: number;
+  readonly bytes: Buffer;
+}
+
+/** The parameter for `keysInQueues` that lists these rows. */
+export const keyRows = (rows: readonly ExpiredKey[]): string =>
+  JSON.stringify(rows.map(({ queue_id: queue, bytes }) => ({ queue, hex: bytes.toString('hex') })));
+
 /**
  * Creates a pruning function for a table with the primary key (`queue_id`, `column`). The function deletes up to
- * `limit` expired rows, and returns the number deleted.
+ * `limit` expired rows, and returns their number. `renew` gets the locked rows first, and can save a row
+ * by raising its `expires_at`.
  */
-export const pruningByExpiry = (
+export const pruningByExpiry = <Row extends ExpiredKey>(
   table: string,
   column: string,
+  renew?: (sql: Sql, expired: readonly Row[]) => Promise<void>,
 ): ((sql: Sql, limit: number) => Promise<number>) => {
   const selectExpired = `
     SELECT queue_id, ${column} AS bytes FROM ${table} FORCE INDEX (${table}_by_expiry)
@@ -65,13 +77,11 @@ export const pruningByExpiry = (
     SELECT e.*, e.${column} AS bytes FROM ${keysInQueues} j
     STRAIGHT_JOIN ${table} e FORCE INDEX (PRIMARY) ON e.queue_id = j.queue AND e.${column} = UNHEX(j.hex)
     WHERE e.expires_at < NOW(3)`;
-  const byKeys = (rows: readonly { queue_id: number; bytes: Buffer }[]): Prepared => [
-    selectByKey,
-    [JSON.stringify(rows.map(({ queue_id: queue, bytes }) => ({ queue, hex: bytes.toString('hex') })))],
-  ];
+  const byKeys = (rows: readonly ExpiredKey[]): Prepared => [selectByKey, [keyRows(rows)]];
   const deleteExpired = deletionOfExpired(table, column);
   return async (sql, limit) => {
-    const rows = await lockOldest(sql, [selectExpired, []], byKeys, limit);
+    const rows = await lockOldest<ExpiredKey, Row>(sql, [selectExpired, []], byKeys, limit);
+    await renew?.(sql, rows);
     for (const [queueId, expired] of groupBy(rows, (row) => row.queue_id))
       await sql.change(
         ...deleteExpired(

@@ -1,8 +1,10 @@
 import type { KnownTask } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy } from '../../shared/collections.js';
+import { groupBy, idsOf } from '../../shared/collections.js';
+import { keysInQueues } from '../sql/deletions.js';
 import { sortedBytes } from '../sql/key-lists.js';
-import { pruningByExpiry } from '../sql/pruning.js';
+import { type ExpiredKey, keyRows, pruningByExpiry } from '../sql/pruning.js';
+import { locateTasks } from './tasks.js';
 
 const noTask = '0';
 const lockKeys = (count: number): string => `
@@ -10,12 +12,19 @@ const lockKeys = (count: number): string => `
   VALUES ${Array.from({ length: count }, () => `(?, ?, ${noTask}, NOW(3))`).join(', ')}
   ON DUPLICATE KEY UPDATE task_id = task_id`;
 const selectKeys = (queueCount: number): string => `
-  SELECT /* any order */ queue_id, dedup_key, task_id, digest, expires_at > NOW(3) AS is_open
+  SELECT /* any order */ queue_id, dedup_key, task_id, digest, window_ends_at IS NOT NULL AS is_kept,
+    COALESCE(window_ends_at, expires_at) > NOW(3) AS is_open
   FROM dedup_keys FORCE INDEX (PRIMARY)
   WHERE ${Array<string>(queueCount).fill('queue_id = ? AND dedup_key IN (?)').join(' OR ')}`;
 const storeKeys =
-  'INSERT INTO dedup_keys (queue_id, dedup_key, task_id, expires_at, digest) VALUES ? ' +
-  'ON DUPLICATE KEY UPDATE task_id = VALUES(task_id), expires_at = VALUES(expires_at), digest = VALUES(digest)';
+  'INSERT INTO dedup_keys (queue_id, dedup_key, task_id, expires_at, digest, window_ends_at) VALUES ? ' +
+  'ON DUPLICATE KEY UPDATE task_id = VALUES(task_id), expires_at = VALUES(expires_at), digest = VALUES(digest), ' +
+  'window_ends_at = VALUES(window_ends_at)';
+/** A key that outlasts its window is looked at again after 10 minutes. */
+const postponeKeys = `
+  UPDATE ${keysInQueues} j
+  STRAIGHT_JOIN dedup_keys d FORCE INDEX (PRIMARY) ON d.queue_id = j.queue AND d.dedup_key = UNHEX(j.hex)
+  SET d.expires_at = NOW(3) + INTERVAL 10 MINUTE`;
 
 interface KeyRow {
   queue_id: number;
@@ -23,6 +32,7 @@ interface KeyRow {
   task_id: string;
   digest: Buffer | null;
   is_open: number | string;
+  is_kept: number | string;
 }
 
 const idBytes = 8;
@@ -48,14 +58,19 @@ export interface QueueKey {
   readonly key: string;
 }
 
-/**
- * Locks dedup keys in sorted order. Returns the task that first used each key, in nested maps by queue id and then by
- * key. Keys without an open deduplication window are left out.
- */
+/** The keys of a queue that refer to a task. */
+export interface StoredKeys {
+  /** The task that first used each key whose window is open. */
+  readonly open: Map<string, KnownTask>;
+  /** The task id of each key that `replace` or `debounce` has stored, and whose window has closed. */
+  readonly kept: Map<string, string>;
+}
+
+/** Locks dedup keys in sorted order, and returns the stored ones by queue id. */
 export const lockDedupKeys = async (
   sql: Sql,
   keys: readonly QueueKey[],
-): Promise<Map<number, Map<string, KnownTask>>> => {
+): Promise<Map<number, StoredKeys>> => {
   if (keys.length === 0) return new Map();
   const byQueue = [...groupBy(keys, ({ queueId }) => queueId)]
     .map(([queueId, ofQueue]) => [queueId, sortedBytes(ofQueue.map(({ key }) => key))] as const)
@@ -63,13 +78,16 @@ export const lockDedupKeys = async (
   const sorted = byQueue.flatMap(([queueId, ofQueue]) => ofQueue.map((key) => [queueId, key]));
   sql.defer(lockKeys(sorted.length), sorted.flat());
   const rows = await sql.rows<KeyRow>(selectKeys(byQueue.length), byQueue.flat());
-  const known = new Map(byQueue.map(([queueId]) => [queueId, new Map<string, KnownTask>()]));
-  for (const row of rows)
-    if (row.task_id !== noTask && Number(row.is_open) === 1)
-      known
-        .get(row.queue_id)
-        ?.set(row.dedup_key.toString('utf8'), { taskId: row.task_id, digest: digestOf(row) });
-  return known;
+  const stored = new Map(
+    byQueue.map(([queueId]): [number, StoredKeys] => [queueId, { open: new Map(), kept: new Map() }]),
+  );
+  for (const row of rows) {
+    if (row.task_id === noTask) continue;
+    const [ofQueue, key] = [stored.get(row.queue_id), row.dedup_key.toString('utf8')];
+    if (Number(row.is_open) === 1) ofQueue?.open.set(key, { taskId: row.task_id, digest: digestOf(row) });
+    else if (Number(row.is_kept) === 1) ofQueue?.kept.set(key, row.task_id);
+  }
+  return stored;
 };
 
 /** A new deduplication window: until `expiresAtMs`, the key refers to the task `taskId`. */
@@ -78,6 +96,8 @@ export interface DedupWindow extends QueueKey {
   readonly expiresAtMs: number;
   /** A SHA-256 of the task's content, in hexadecimal. */
   readonly digest: string;
+  /** Whether the key outlasts its window for as long as the task is live. */
+  readonly isKeptWhileLive: boolean;
 }
 
 /** Starts deduplication windows. This transaction must have locked their keys. */
@@ -86,15 +106,35 @@ export const openDedupWindows = (sql: Sql, windows: readonly DedupWindow[]): voi
   const rows = windows
     .map((window) => ({ ...window, bytes: Buffer.from(window.key, 'utf8') }))
     .sort((left, right) => left.queueId - right.queueId || left.bytes.compare(right.bytes))
-    .map(({ queueId, bytes, taskId, expiresAtMs, digest }) => [
+    .map(({ queueId, bytes, taskId, expiresAtMs, digest, isKeptWhileLive }) => [
       queueId,
       bytes,
       taskId,
       new Date(expiresAtMs),
       storedDigest(taskId, digest),
+      isKeptWhileLive ? new Date(expiresAtMs) : null,
     ]);
   sql.defer(storeKeys, [rows]);
 };
 
-/** Deletes up to `limit` keys whose windows have closed; returns how many. */
-export const pruneDedupKeys = pruningByExpiry('dedup_keys', 'dedup_key');
+interface ExpiredDedupKey extends ExpiredKey {
+  readonly task_id: string;
+  readonly window_ends_at: Date | null;
+}
+
+const postponeKeysOfLiveTasks = async (sql: Sql, expired: readonly ExpiredDedupKey[]): Promise<void> => {
+  const kept = expired.filter((row) => row.window_ends_at !== null);
+  const liveIds = new Set(
+    idsOf(
+      await locateTasks(
+        sql,
+        kept.map((row) => row.task_id),
+      ),
+    ),
+  );
+  const ofLive = kept.filter((row) => liveIds.has(row.task_id));
+  if (ofLive.length > 0) await sql.change(postponeKeys, [keyRows(ofLive)]);
+};
+
+/** Deletes up to `limit` keys whose windows have closed, except those that a live task keeps. Returns how many it saw. */
+export const pruneDedupKeys = pruningByExpiry('dedup_keys', 'dedup_key', postponeKeysOfLiveTasks);

@@ -235,9 +235,10 @@ export interface CancelledTask {
 export const isPinnedTask = `(
   SELECT h.pinned AND h.front_task_id = t.id FROM threads h FORCE INDEX (PRIMARY) WHERE h.thread_key = t.thread_key) IS TRUE`;
 const copyLiveToCancelled = `
-  INSERT INTO finished_tasks (id, ${carriedInto}, state, finished_at, finished_hour, pinned)
-  SELECT t.id, ${carriedFrom('t')}, ${finishedState.CANCELLED}, ?, ${hourOf('?')}, ${isPinnedTask}
-  FROM ${idTable} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
+  INSERT INTO finished_tasks (id, ${carriedInto}, state, finished_at, finished_hour, pinned, superseded_by, settled_token)
+  SELECT t.id, ${carriedFrom('t')}, ${finishedState.CANCELLED}, ?, ${hourOf('?')}, ${isPinnedTask},
+    t.superseded_by, j.token
+  FROM ${rowTable({ id: 'BIGINT', token: 'BIGINT' })} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 const joinCancelled = `
   STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id WHERE f.state = ${finishedState.CANCELLED}`;
 const selectCancelled = `SELECT f.id, f.queue_id, f.thread_id, f.pinned, f.join_id FROM ${idTable} j ${joinCancelled}`;
@@ -253,10 +254,17 @@ const copyCancelledToLive = `
   FROM ${rowTable({ id: 'BIGINT', hex: 'CHAR(32) CHARACTER SET ascii', joined: 'BIGINT' })} j ${joinCancelled}
   ON DUPLICATE KEY UPDATE tasks.id = tasks.id`;
 
-/** Copies live tasks into `finished_tasks` as CANCELLED. The payloads are copied inside the database. */
-export const insertCancelled = (sql: Sql, ids: readonly string[], nowMs: number): void => {
+/**
+ * Copies live tasks into `finished_tasks` as CANCELLED. The payloads are copied inside the database. `token` is the
+ * lease token with which a worker reported the failure of a superseded task.
+ */
+export const insertCancelled = (
+  sql: Sql,
+  tasks: readonly { readonly id: string; readonly token: string | null }[],
+  nowMs: number,
+): void => {
   const now = new Date(nowMs);
-  if (ids.length > 0) sql.defer(copyLiveToCancelled, [now, now, idList(ids)]);
+  if (tasks.length > 0) sql.defer(copyLiveToCancelled, [now, now, JSON.stringify(tasks)]);
 };
 
 /** Reads cancelled tasks in the order of their ids, without a lock. */

@@ -46,6 +46,7 @@ export interface TaskRecord extends TaskAttributes {
   /** The attempt that completed the task. */
   readonly completion: { readonly workerId: string; readonly startedAtMs: number } | null;
   readonly successorId: string | null;
+  readonly supersededBy: string | null;
   /** The task's effective priority while it is eligible. It may be inherited from another task in its thread (R21). */
   readonly readyPriority: number;
 }
@@ -86,16 +87,18 @@ export interface TaskViewRow extends TaskRow {
   worker_id?: Buffer | null;
   started_at?: Date | null;
   successor_id?: string | null;
+  superseded_by?: string | null;
 }
 
 const ownColumns: Readonly<Record<TaskTable, string>> = {
   tasks: `t.ready_at, l.worker_id AS lease_worker, l.started_at AS lease_started_at, l.expires_at AS lease_expires_at,
     COALESCE(l.heard_at, l.started_at) AS lease_heard_at, l.progress AS lease_progress, t.ready_priority,
-    t.possibly_run, EXISTS (SELECT 1 FROM leases r WHERE r.slot = t.thread_key AND r.reserved_ids IS NOT NULL) AS may_be_reserved`,
+    t.possibly_run, t.superseded_by,
+    EXISTS (SELECT 1 FROM leases r WHERE r.slot = t.thread_key AND r.reserved_ids IS NOT NULL) AS may_be_reserved`,
   dead_tasks: `t.died_at AS ended_at, t.error_type, t.error_message, t.error_group,
     ${hasExpired.dead_tasks} AS has_expired`,
   finished_tasks: `t.finished_at AS ended_at, t.error_type, t.error_message, t.state AS finished_state, t.worker_id,
-    t.started_at, t.successor_id, ${hasExpired.finished_tasks} AS has_expired`,
+    t.started_at, t.successor_id, t.superseded_by, ${hasExpired.finished_tasks} AS has_expired`,
 };
 export const joinLease = `LEFT JOIN leases l
   ON l.slot = ${leaseKeyOfTask('t')} AND l.task_id = t.id`;
@@ -180,6 +183,7 @@ const toRecord = (row: TaskViewRow, latestError: TaskRecord['error'], isReserved
     lease: leaseOf(row),
     completion: state === 'COMPLETED' ? completionOf(row) : null,
     successorId: row.successor_id ?? null,
+    supersededBy: row.superseded_by ?? null,
     readyPriority: row.ready_priority ?? attributes.priority,
     ...attributes,
   };

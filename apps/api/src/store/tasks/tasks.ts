@@ -59,6 +59,8 @@ export interface LiveTask extends TaskLocation, TaskAttributes {
    * tasks along with the leased one. If that lease lapses, all of these tasks get the flag (A6).
    */
   readonly isPossiblyRun: boolean;
+  /** The newer task that took this task's dedup key while a worker had this task (D2). */
+  readonly supersededBy: string | null;
   /** The task's consecutive lapses. Enough of them make it a suspect, which may be crashing its workers (R33). */
   readonly lapses: number;
   /** The task's effective priority: its own, or a priority inherited from another member of its thread (R21). */
@@ -94,6 +96,7 @@ export interface LiveTaskRow extends TaskRow {
   payload_bytes: number;
   awaited: number;
   possibly_run: number;
+  superseded_by: string | null;
   lapses: number;
   ready_priority: number;
 }
@@ -102,7 +105,7 @@ const byId = 'FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)';
 /** The columns of a {@link LiveTask} `t`. */
 export const liveColumns =
   't.id, t.queue_id, t.thread_key, t.thread_id, t.type, t.awaited, t.attempt, t.max_attempts, t.scheduled_at, ' +
-  `t.enqueued_at, t.ready_at, t.payload_bytes, t.ready_priority, t.possibly_run, t.lapses, ${attributesFrom('t')}`;
+  `t.enqueued_at, t.ready_at, t.payload_bytes, t.ready_priority, t.possibly_run, t.superseded_by, t.lapses, ${attributesFrom('t')}`;
 const selectOwnBackoff = 'SELECT backoff FROM tasks WHERE id = ?';
 const selectLocations = `SELECT /* any order */ t.id, t.queue_id, t.thread_key ${byId}`;
 const lockTasksById = `SELECT /* any order */ ${liveColumns} ${byId} FOR UPDATE`;
@@ -147,6 +150,7 @@ export const liveTaskOf = (row: LiveTaskRow): LiveTask => {
     payloadBytes: row.payload_bytes,
     isAwaited: row.awaited === 1,
     isPossiblyRun: row.possibly_run === 1,
+    supersededBy: row.superseded_by,
     lapses: row.lapses,
     readyPriority: row.ready_priority,
     backoff: attributes.backoff,

@@ -76,8 +76,13 @@ const holdColumns: readonly Column<HeldThread>[] = [
   { title: 'REASON', value: describeHold },
 ];
 
-const describeForecast = (forecast: FailureForecast): string =>
-  forecast.outcome === 'dead' ? 'it dies' : `attempt ${forecast.attempt}, due ${formatTime(forecast.at)}`;
+const describeForecast = (forecast: FailureForecast): string => {
+  if (forecast.outcome === 'cancelled')
+    return `it is cancelled, because task ${forecast.supersededBy} supersedes it`;
+  return forecast.outcome === 'dead'
+    ? 'it dies'
+    : `attempt ${forecast.attempt}, due ${formatTime(forecast.at)}`;
+};
 
 const withScopeOption = (command: Command): Command =>
   command.option('-q, --queue <queue>', 'the queue of the thread, if that queue has threadScope "queue"');

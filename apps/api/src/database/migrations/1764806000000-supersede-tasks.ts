@@ -1,0 +1,23 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+const columns = [
+  ['tasks', 'superseded_by', 'BIGINT NULL'],
+  ['finished_tasks', 'superseded_by', 'BIGINT NULL'],
+  ['dedup_keys', 'window_ends_at', 'DATETIME(3) NULL'],
+] as const;
+
+/** Lets a task name the newer task that takes its place, and lets a dedup key outlast its window. */
+export class SupersedeTasks1764806000000 implements MigrationInterface {
+  readonly name = 'SupersedeTasks1764806000000';
+
+  async up(runner: QueryRunner): Promise<void> {
+    for (const [table, name, type] of columns)
+      if (!(await runner.hasColumn(table, name)))
+        await runner.query(`ALTER TABLE ${table} ADD COLUMN ${name} ${type}`);
+  }
+
+  async down(runner: QueryRunner): Promise<void> {
+    for (const [table, name] of columns)
+      if (await runner.hasColumn(table, name)) await runner.query(`ALTER TABLE ${table} DROP COLUMN ${name}`);
+  }
+}
