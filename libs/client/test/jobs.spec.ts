@@ -148,12 +148,6 @@ describe('A Spool in memory', () => {
     await expect(schedules.preview({ specs: [] })).rejects.toThrow(
       'does not support previewSchedule (POST /v1/schedule-preview)',
     );
-    await expect(queues.put('orders', { inheritPriority: true })).rejects.toThrow(
-      'queue option "inheritPriority"',
-    );
-    await expect(queues.put('orders', { push: { url: 'https://shop.example/tasks' } })).rejects.toThrow(
-      'does not support the queue option "push": test it with a running Spool',
-    );
     await expect(queues.pushSecret('orders')).rejects.toThrow('does not support getPushSecret');
     await expect(queues.testPush('orders')).rejects.toThrow('does not support testPush');
     await expect(tasks.list({ workerId: 'w' })).rejects.toThrow('filter "workerId"');

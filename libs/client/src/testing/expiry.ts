@@ -20,12 +20,7 @@ const expire = (store: Store, task: TaskRecord): boolean => {
       message: `The task expired before its ${task.attempt === 0 ? 'first' : 'next'} attempt could start.`,
     };
     die(store, task);
-  } else {
-    const { retention } = configuration;
-    task.state = 'CANCELLED';
-    task.end = { atMs: nowMs, keptUntilMs: nowMs + (retention.cancelledMs ?? retention.deadMs) };
-    store.move(task, { kind: 'leaves', id: task.id });
-  }
+  } else store.cancel(task);
   return true;
 };
 

@@ -286,6 +286,10 @@ const failAttempt = (
   };
   task.firstToken ??= lease.token;
   task.history.push({ ...toRunningAttempt(task, lease), endedAt: isoTime(nowMs), outcome, error });
+  if (task.supersededBy !== undefined) {
+    if (outcome === 'failed') task.outcomeByToken.set(lease.token, 'cancelled');
+    return { id, status: 'ok', outcome: 'cancelled', ...store.cancel(task) };
+  }
   // With `random: 1`, jitter never shortens the delay, so tests are repeatable.
   const decided = decideFailure({ attempt, maxAttempts, backoff, retryable, retryAfterMs, nowMs, random: 1 });
   if (outcome === 'failed') task.outcomeByToken.set(lease.token, decided.outcome);
@@ -326,6 +330,14 @@ const release = (store: Store, item: ReleaseItem): ReleaseResult => {
     delayMs: item.delayMs ?? null,
     nowMs: store.nowMs,
   });
+  if (task.supersededBy !== undefined)
+    return {
+      id,
+      status: 'ok',
+      outcome: 'cancelled',
+      scheduledAt: isoTime(scheduledAtMs),
+      ...store.cancel(task),
+    };
   task.state = 'ENQUEUED';
   task.attempt = attempt;
   const promoted = store.move(

@@ -12,43 +12,11 @@ import {
 } from '@spool/contracts';
 import { compareMembers } from '@spool/thread-engine';
 import { lastErrorOf, toQueue, toSummary } from './responses.js';
-import {
-  checkPrecondition,
-  pageOf,
-  Refusal,
-  requireSupported,
-  Unsupported,
-  validate,
-  type RouteHandlers,
-} from './router.js';
+import { checkPrecondition, pageOf, Refusal, Unsupported, validate, type RouteHandlers } from './router.js';
 import { isoTime, type QueueRecord, type Store, type ThreadRecord } from './store.js';
 import { restart } from './tasks.js';
 
-const supportedOptions: readonly (keyof QueueConfiguration)[] = [
-  'maxAttempts',
-  'backoff',
-  'keepaliveTimeoutMs',
-  'maxRunMs',
-  'deadLetter',
-  'retention',
-  'dedupWindowMs',
-  'ordering',
-  'retryOrder',
-  'onDeath',
-  'ttlMs',
-  'onExpiry',
-  'limits',
-  'lookahead',
-  'threadScope',
-  'description',
-];
-
 const checkConfiguration = (store: Store, name: string, configuration: QueueConfiguration): void => {
-  const defaults: Readonly<Record<string, unknown>> = queueConfiguration.parse({});
-  const changed = Object.entries(configuration).filter(
-    ([option, value]) => JSON.stringify(value) !== JSON.stringify(defaults[option]),
-  );
-  requireSupported('queue option', Object.fromEntries(changed), supportedOptions);
   for (
     let target = configuration.deadLetter.queue;
     target !== undefined;
@@ -95,6 +63,7 @@ export const putQueue = (store: Store, name: string, configuration: QueueConfigu
     updatedAtMs: nowMs,
     pause: null,
     dedupKeys: new Map(),
+    outboxKeys: new Map(),
     buckets: new Map(),
     overrides: new Map(),
     ring: { places: new Map(), lastPlace: 0, cursors: new Map() },

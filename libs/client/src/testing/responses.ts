@@ -44,7 +44,7 @@ export const lastErrorOf = ({ history, expiryError }: TaskRecord) => {
 
 const hasExpired = (task: TaskRecord): boolean =>
   task.state === 'CANCELLED'
-    ? task.end !== null && isExpiredAt(task, task.end.atMs)
+    ? task.end !== null && task.supersededBy === undefined && isExpiredAt(task, task.end.atMs)
     : Boolean(task.expiryError);
 
 export const toSummary = (store: Store, task: TaskRecord): TaskSummary => {
@@ -61,6 +61,7 @@ export const toSummary = (store: Store, task: TaskRecord): TaskSummary => {
     possiblyRun: task.isPossiblyRun ? true : undefined,
     expiresBeforeDue: (state === 'ENQUEUED' && isExpiredAt(task, task.scheduledAtMs)) || undefined,
     expired: hasExpired(task) || undefined,
+    supersededBy: state === 'COMPLETED' ? undefined : task.supersededBy,
     finishedAt: end === null || state === 'DEAD' ? undefined : isoTime(end.atMs),
     error: (task.expiryError ?? task.history.at(-1)?.error) && lastErrorOf(task),
     resultError: task.resultError,

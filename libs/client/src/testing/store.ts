@@ -50,12 +50,20 @@ interface RingRecord {
   readonly cursors: Map<string, RingCursor>;
 }
 
+/** A dedup key or an outbox key. It stays in its map after its window. */
+export interface KeyRecord extends KnownTask {
+  readonly expiresAtMs: number;
+  /** Whether `replace` or `debounce` has stored the key. Those modes can use it for as long as its task is live. */
+  readonly isReplaceable?: boolean;
+}
+
 /** A queue, with its dedup keys, rate limit state and overrides. */
 export interface QueueRecord {
   readonly id: number;
   readonly name: string;
   readonly createdAtMs: number;
-  readonly dedupKeys: Map<string, KnownTask & { readonly expiresAtMs: number }>;
+  readonly dedupKeys: Map<string, KeyRecord>;
+  readonly outboxKeys: Map<string, KeyRecord>;
   /** The token buckets by limit key. The key null stands for the whole queue. */
   readonly buckets: Map<string | null, Bucket>;
   /** A map from limit key to override. Pauses and limits that have ended stay in the map. */
@@ -130,6 +138,8 @@ export interface TaskRecord {
   eligibleAtMs: number | null;
   lease: LeaseRecord | null;
   isPossiblyRun: boolean;
+  /** The newer task of the same dedup key. Once it is set, a failure or a release cancels this task. */
+  supersededBy?: string;
   /** The number of consecutive times that the task's lease has lapsed (R33). */
   lapses: number;
   /**
@@ -281,6 +291,15 @@ export class Store {
   setHold(thread: ThreadRecord, hold: ThreadHold | null): void {
     const promoted = this.#plan(thread, null, hold);
     if (promoted !== null) this.#promote(promoted);
+  }
+
+  /** Ends a live task as CANCELLED. */
+  cancel(task: TaskRecord): { promoted?: string } {
+    const { nowMs } = this;
+    const { retention } = task.queue.configuration;
+    task.state = 'CANCELLED';
+    task.end = { atMs: nowMs, keptUntilMs: nowMs + (retention.cancelledMs ?? retention.deadMs) };
+    return this.move(task, { kind: 'leaves', id: task.id });
   }
 
   /** Deletes a task in any state (R8). */

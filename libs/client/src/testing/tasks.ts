@@ -10,18 +10,24 @@ import {
 } from '@spool/contracts';
 import {
   compareFirstRuns,
-  decideReplacement,
   decideReturn,
-  deduplicate,
   expiryOf,
   scheduleArrival,
   scheduleRestart,
   scheduleRetryInFront,
-  type DedupRequest,
 } from '@spool/thread-engine';
+import {
+  checkKeys,
+  firstIdOf,
+  rememberDedupKey,
+  rememberOutboxKey,
+  replacementOf,
+  requestedAtMsOf,
+  supersede,
+} from './deduplication.js';
 import { firstTokenOf } from './first-runs.js';
 import { holdsOf, lastErrorOf, toDetail, toItemResult, toSummary, toTask } from './responses.js';
-import { pageOf, Refusal, requireSupported, Unsupported, type RouteHandlers } from './router.js';
+import { pageOf, Refusal, requireSupported, type RouteHandlers } from './router.js';
 import { isSameJson } from './same-json.js';
 import { isoTime, type QueueRecord, type Store, type TaskRecord } from './store.js';
 
@@ -41,6 +47,9 @@ const supportedFields: readonly (keyof NewTask)[] = [
   'dedupMatch',
   'dedupMode',
   'dedupWindowMs',
+  'maxDelayMs',
+  'outboxKey',
+  'outboxWindowMs',
   'traceparent',
   'awaited',
   'tags',
@@ -49,9 +58,6 @@ const supportedFields: readonly (keyof NewTask)[] = [
 /** Drops an invalid `traceparent`: one with version ff, or with an all-zero trace id or span id. */
 const validTraceparentOf = ({ traceparent }: NewTask): string | undefined =>
   /^ff-|-0{32}-|-0{16}-/.test(traceparent ?? '') ? undefined : traceparent;
-
-const requestedAtMsOf = ({ scheduledAt, delayMs }: NewTask, nowMs: number): number | null =>
-  scheduledAt ?? (delayMs === undefined ? null : nowMs + delayMs);
 
 const expiryMsOf = (
   store: Store,
@@ -82,7 +88,7 @@ export const insert = (
   const thread = threadId === null ? null : store.thread(threadId, queue);
   // `lastArrivalMs` keeps tasks in order if the clock steps back. The simulated clock never does, so null is enough.
   const { scheduledAtMs } = scheduleArrival({
-    requestedAtMs: requestedAtMsOf(fields, nowMs),
+    requestedAtMs: requestedAtMsOf(fields, nowMs, nowMs),
     nowMs,
     lastArrivalMs: null,
   });
@@ -94,7 +100,14 @@ export const insert = (
     queue,
     thread,
     links,
-    fields: { ...fields, maxAttempts, priority, traceparent: validTraceparentOf(fields) },
+    // A restart copies the fields, and `maxDelayMs` must not limit its time.
+    fields: {
+      ...fields,
+      maxDelayMs: undefined,
+      maxAttempts,
+      priority,
+      traceparent: validTraceparentOf(fields),
+    },
     state: 'ENQUEUED',
     attempt: 0,
     enqueuedAtMs: nowMs,
@@ -117,60 +130,10 @@ export const insert = (
   return task;
 };
 
-const windowMsOf = (queue: QueueRecord, task: NewTask): number =>
-  task.dedupWindowMs ?? queue.configuration.dedupWindowMs;
-
-const isReplacing = ({ dedupMode = 'keep' }: NewTask): boolean => dedupMode !== 'keep';
-
-const dedupRequestOf = (queue: QueueRecord, task: NewTask): DedupRequest | null => {
-  const { dedupKey: key, dedupMatch, type, threadId, payload } = task;
-  if (key === undefined || windowMsOf(queue, task) === 0) return null;
-  return {
-    key,
-    digest: JSON.stringify([type, threadId, withComparableNumbers(payload)]),
-    isKeyEnough: dedupMatch === 'key' || isReplacing(task),
-  };
-};
-
-/**
- * Finds the waiting task that a `replace` or `debounce` enqueue would update, and its new due time. Throws `conflict`
- * if the dedup window is 0, and `dedup_conflict` if the type or thread would change.
- */
-const replacementOf = (store: Store, queue: QueueRecord, fields: NewTask) => {
-  if (windowMsOf(queue, fields) === 0)
-    throw new Refusal('conflict', '"dedupMode" needs a "dedupWindowMs" above 0.');
-  const task = store.find(queue.dedupKeys.get(fields.dedupKey ?? '')?.taskId ?? '');
-  const debouncedToMs = fields.dedupMode === 'debounce' ? requestedAtMsOf(fields, store.nowMs) : null;
-  const mayHaveStarted = task === undefined || task.isPossiblyRun || store.reserverOf(task) !== null;
-  const scheduledAt = mayHaveStarted ? null : decideReplacement(task, debouncedToMs);
-  if (task === undefined || scheduledAt === null) return null;
-  const workOf = ({ type, threadId }: NewTask) => JSON.stringify([type, threadId]);
-  if (workOf(fields) === workOf(task.fields)) return { task, scheduledAt };
-  throw new Refusal('dedup_conflict', 'A replacement cannot change the type or the thread.', {
-    taskId: task.id,
-  });
-};
-
 /** Validates all tasks of a request before any is stored. Returns for each task whether it is new or a duplicate. */
 export const checkTasks = (store: Store, queue: QueueRecord, tasks: readonly NewTask[]) => {
   for (const task of tasks) requireSupported('field', task, supportedFields);
-  for (const [key, { expiresAtMs }] of queue.dedupKeys)
-    if (expiresAtMs <= store.nowMs) queue.dedupKeys.delete(key);
-  for (const task of tasks.filter(isReplacing)) {
-    if (tasks.some((other) => other !== task && other.dedupKey === task.dedupKey))
-      throw new Unsupported('"dedupMode" for a key that occurs twice in a batch');
-    replacementOf(store, queue, task);
-  }
-  const sources = deduplicate(
-    tasks.map((task) => dedupRequestOf(queue, task)),
-    queue.dedupKeys,
-  );
-  for (const source of sources) {
-    if (source.kind !== 'conflict') continue;
-    const detail = `The dedupKey "${source.key}" belongs to a task with another payload, type or thread.`;
-    throw new Refusal('dedup_conflict', detail, { taskId: source.taskId ?? undefined });
-  }
-  return sources;
+  return checkKeys(store, queue, tasks);
 };
 
 /** Like {@link checkTasks}, for a producer's request. A full queue also refuses the request if it adds a task (L8). */
@@ -180,7 +143,9 @@ export const checkEnqueue = (store: Store, queue: QueueRecord, tasks: readonly N
   if (maxLive === undefined) return;
   const live = store.list(queue).filter(({ state }) => isLive(state)).length;
   const isNew = (task: NewTask, index: number) =>
-    isReplacing(task) ? replacementOf(store, queue, task) === null : sources[index]?.kind === 'new';
+    sources[index]?.kind !== 'repeated' &&
+    firstIdOf(store, queue, task) === null &&
+    replacementOf(store, queue, task) === null;
   if (live >= maxLive && tasks.some(isNew))
     throw new Refusal(
       'queue_full',
@@ -195,23 +160,22 @@ export const enqueue = (
   fields: NewTask,
   links: TaskRecord['links'] = {},
 ): EnqueuedTask => {
-  const request = dedupRequestOf(queue, fields);
-  const [source] = deduplicate([request], queue.dedupKeys);
-  if (source?.kind === 'known' && !isReplacing(fields)) {
-    const first = store.find(source.taskId);
-    return { ...(first && toTask(store, first)), id: source.taskId, deduplicated: true };
+  const firstId = firstIdOf(store, queue, fields);
+  if (firstId !== null) {
+    rememberOutboxKey(store, queue, fields, firstId);
+    const first = store.find(firstId);
+    return { ...(first && toTask(store, first)), id: firstId, deduplicated: true };
   }
-  const replaced = isReplacing(fields) ? replacementOf(store, queue, fields) : null;
+  const replaced = replacementOf(store, queue, fields);
   const task = replaced?.task ?? insert(store, queue, fields, { ...links });
-  if (replaced !== null) {
+  if (replaced === null) supersede(store, task);
+  else {
     task.fields = { ...task.fields, payload: fields.payload };
     reschedule(store, task, replaced);
     task.expiresAtMs = expiryMsOf(store, queue, fields, task.scheduledAtMs);
   }
-  const expiresAtMs =
-    Math.max(store.nowMs, isReplacing(fields) ? task.scheduledAtMs : 0) + windowMsOf(queue, fields);
-  if (request !== null)
-    queue.dedupKeys.set(request.key, { taskId: task.id, digest: request.digest, expiresAtMs });
+  rememberDedupKey(store, fields, task);
+  rememberOutboxKey(store, queue, fields, task.id);
   return { ...toTask(store, task), deduplicated: replaced === null ? undefined : true };
 };
 

@@ -113,13 +113,10 @@ describe('Every setting of a queue', () => {
     });
   });
 
-  it('works in MemorySpool: add it to supportedOptions in testing/queues.ts, or to the refused ones here', async () => {
-    const { queues } = new MemorySpool().client;
-    await queues.put('parked');
-    const refused: string[] = [];
-    for (const [name, value] of Object.entries(everyQueueSetting))
-      await queues.put(name, { [name]: value }).catch(() => refused.push(name));
-    expect(refused.toSorted()).toEqual(['breaker', 'inheritPriority', 'push']);
+  it('is accepted by MemorySpool', async () => {
+    const { client } = new MemorySpool({ queues: { parked: {} } });
+    await client.declare({ queues: { whole: everyQueueSetting } });
+    expect(await client.queues.get('whole')).toMatchObject(everyQueueSetting);
   });
 });
 
