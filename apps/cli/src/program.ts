@@ -52,7 +52,7 @@ Examples:
   spool queues
   spool enqueue orders '{"step":"charge"}' --thread customer-42
   spool tail orders
-  spool dead restart --queue orders --error-type HTTP_503 --canary 5`;
+  spool dead restart --queue orders --error-type TimeoutError --canary 5`;
 
 const manifest = new URL('package.json', packageRoot);
 const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { readonly version: string };

@@ -35,6 +35,20 @@ describe('The command line', () => {
     expect(await calls.deadTasks({ queue })).toEqual([]);
   });
 
+  it('names the threads in which later tasks have completed before it restarts', async () => {
+    const queue = await calls.makeQueue();
+    const ids = await makeDead(calls, queue, [{ threadId: `${queue}-a` }, { threadId: `${queue}-b` }]);
+    const dryRun = async () => (await cli.run(['dead', 'restart', '-q', queue, '--dry-run'])).stdout;
+    expect(await dryRun()).not.toContain('later tasks');
+    await calls.enqueue(queue, { threadId: `${queue}-b` });
+    await calls.complete(await calls.dequeue(queue));
+
+    const warning = `In 1 thread, later tasks have already completed (1 in ${queue}-b).`;
+    expect(await dryRun()).toContain(warning);
+    expect((await answer(`dead restart -q ${queue}`, 'n')).shown).toContain(warning);
+    expect((await cli.run(['dead', 'restart', ...ids])).stderr).toContain(warning);
+  });
+
   it('restarts the tasks that hold threads with a canary for each error', async () => {
     const queue = await calls.makeQueue({ onDeath: 'hold' });
     await makeDead(calls, queue, [{ threadId: queue }, {}]);

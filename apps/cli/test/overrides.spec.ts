@@ -17,6 +17,16 @@ const printed = async (...given: string[]) => (await cli.run(given)).stdout;
 const listed = async (queue: string) => (await cli.json('queues', 'overrides', '--queue', queue))['items'];
 
 describe('The command line: overrides', () => {
+  it('says that an export lacks the limits of single keys', async () => {
+    const [queue, other] = [await tasks.makeQueue(), await tasks.makeQueue()];
+    await overrides('limit', queue, 'acme', '--max-in-progress', '1');
+    for (const name of [queue, other]) await overrides('pause', name, 'globex');
+    const warning = `The file lacks the own limits of 1 limit key of queue ${queue}.`;
+    for (const names of [[], [queue]])
+      expect((await cli.run(['export', ...names])).stderr).toContain(warning);
+    expect(await cli.run(['export', other])).toMatchObject({ code: 0, stderr: '' });
+  });
+
   it('names a paused key, its reason and who set it, and never calls the queue paused', async () => {
     const queue = await tasks.makeQueue();
     const [head, second] = await tasks.enqueueBatch(

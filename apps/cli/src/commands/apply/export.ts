@@ -1,5 +1,12 @@
 import { JsonText } from '@spool/client';
-import { hiddenValue, isObject, type Queue, queueConfiguration, withShortRetention } from '@spool/contracts';
+import {
+  counted,
+  hiddenValue,
+  isObject,
+  type Queue,
+  queueConfiguration,
+  withShortRetention,
+} from '@spool/contracts';
 import type { Command } from 'commander';
 import { Document, visit, type ScalarTag } from 'yaml';
 import { readAll, subcommand } from '../../arguments.js';
@@ -47,6 +54,19 @@ export const toYaml = (value: unknown): string => {
   return document.toString({ lineWidth: 0, blockQuote: false });
 };
 
+/** Counts the limit keys that have their own limits, by queue. */
+const countKeyLimits = async (context: CommandContext, names: readonly string[]) => {
+  const counts = new Map<string, number>();
+  for (const only of names.length === 0 ? [undefined] : new Set(names)) {
+    const overrides = await readAll((paging) =>
+      whenAllowed(context, () => context.client.overrides.list({ queue: only, ...paging })),
+    );
+    for (const { queue, limits } of overrides)
+      if (limits !== null) counts.set(queue, (counts.get(queue) ?? 0) + 1);
+  }
+  return counts;
+};
+
 const exportAll = async (context: CommandContext, names: readonly string[]): Promise<void> => {
   const { client, output } = context;
   const queues: Queue[] = [];
@@ -64,6 +84,10 @@ const exportAll = async (context: CommandContext, names: readonly string[]): Pro
     );
   for (const { name } of schedules.filter(({ task }) => hasRedactedValue(task.payload)))
     output.warning(`The payload of schedule ${name} has redacted values. ${elsewhere}`);
+  for (const [name, count] of await countKeyLimits(context, names))
+    output.warning(
+      `The file lacks the own limits of ${counted(count, 'limit key')} of queue ${name}. To see them: spool queues overrides list --queue ${name}`,
+    );
   const unknown = [
     ...queues.map((queue) => [`queue ${queue.name}`, unknownOfQueue(queue)] as const),
     ...schedules.map((schedule) => [`schedule ${schedule.name}`, unknownOfSchedule(schedule)] as const),
@@ -84,7 +108,7 @@ export const addExport = (program: Command): void => {
   subcommand(program, 'export [queues...]', 'Print queues and their schedules as a file for spool apply')
     .addHelpText(
       'after',
-      '\nSettings that have their default are left out. For tasks, see spool dead export.\n\nExample:\n  spool export > spool.yaml',
+      '\nSettings that have their default are left out, and so are the pauses and\nlimits of single limit keys. For tasks, see spool dead export.\n\nExample:\n  spool export > spool.yaml',
     )
     .action(withContext(exportAll));
 };

@@ -38,12 +38,14 @@ import { RelativeArgument } from '../../server-time.js';
 import { type Column, formatError, formatTime, truncate } from '../../terminal.js';
 import { exportDeadTasks, type ExportOptions } from './dead-export.js';
 import { describeCause } from '../operations/operation-groups.js';
+import { previewPageOf } from '../operations/ran-past.js';
 import { noteDeadOfErrors } from '../operations/other-dead.js';
 import {
   checkMaxCount,
   runOperation,
   type RunOptions,
   warnOfEarlierDead,
+  warnOfRanPast,
   warnOfHolds,
   warnOfPending,
   withRunOptions,
@@ -298,7 +300,7 @@ const addRestart = (dead: Command): void => {
     .addOption(exactNumbersOption())
     .addHelpText(
       'after',
-      '\nExamples:\n  spool dead restart 4812 4813\n  spool dead restart --queue orders --error-type HTTP_503 --canary 5 --rate 50\n  spool dead restart --holds-thread --canary-per-group 5',
+      '\nExamples:\n  spool dead restart 4812 4813\n  spool dead restart --queue orders --error-type TimeoutError --canary 5 --rate 50\n  spool dead restart --holds-thread --canary-per-group 5',
     )
     .action(
       withContext(async (context, ids: readonly string[], options: RestartOptions) => {
@@ -318,9 +320,10 @@ const addRestart = (dead: Command): void => {
         if (options.dryRun === true || options.canaryPerGroup !== undefined)
           return await runOperation(context, { action: 'restart', filter: { ids } }, options);
         const restart = { action: 'restart', filter: { ids: [...ids] } } as const;
-        const preview = await context.client.operations.preview(restart, { limit: 1 });
+        const preview = await context.client.operations.preview(restart, previewPageOf('restart'));
         warnOfPending(context, preview);
         warnOfEarlierDead(context, preview);
+        warnOfRanPast(context, preview);
         warnOfSideEffects(context.output, preview);
         const request = { ids: [...ids], scheduledAt, payload: edited, reason: reasonOf(options) };
         const { results } = await context.client.deadTasks.restart(request);

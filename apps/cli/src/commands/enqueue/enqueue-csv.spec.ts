@@ -56,6 +56,10 @@ describe('CSV as the input of whole tasks', () => {
     ['payload,tags\n2027-03-04,4711', { payload: '2027-03-04', tags: ['4711'] }],
     ['payload,Scheduled at\n1,2031-05-06T07:00:00Z', { payload: 1, scheduledAt: '2031-05-06T07:00:00Z' }],
     [
+      'payload,dedupKey,dedupMode,delayMs,maxDelayMs\n1,a,debounce,500,1m',
+      { payload: 1, dedupKey: 'a', dedupMode: 'debounce', delayMs: 500, maxDelayMs: 60_000 },
+    ],
+    [
       'payload,dedupKey,dedupMode,delayMs,dedupWindowMs,maxAttempts,awaited,backoff\n1,7,debounce,30s,500,3.0,TRUE,"{""initialMs"":""1m""}"',
       {
         payload: 1,

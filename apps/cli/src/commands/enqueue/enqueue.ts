@@ -33,6 +33,7 @@ interface EnqueueOptions extends NumberOptions {
   readonly thread?: string;
   readonly type?: string;
   readonly delay?: number;
+  readonly maxDelay?: number;
   readonly at?: string;
   readonly ttl?: number;
   readonly expiresAt?: string;
@@ -66,6 +67,7 @@ const formatOf = (payloads: readonly string[], options: EnqueueOptions): ItemFor
       threadId: thread,
       type,
       delayMs: delay,
+      maxDelayMs: options.maxDelay,
       scheduledAt: at,
       ttlMs: options.ttl,
       expiresAt: options.expiresAt,
@@ -236,6 +238,11 @@ export const addEnqueue = (program: Command): void => {
     )
     .option('--dedup-key <key>', 'the dedup key of one payload: a second enqueue returns the first task')
     .option('--dedup-mode <mode>', 'replace or debounce: a second enqueue changes the waiting task')
+    .option(
+      '--max-delay <duration>',
+      'with debounce: a task is due at the latest this long after its first enqueue',
+      durationArgument,
+    )
     .addOption(
       new Option(
         '--dedup-match <match>',

@@ -21,6 +21,7 @@ import { CommandError, exitCodes, usageError } from '../../errors.js';
 import { maxNamedQueues, type ConfirmOptions } from '../../terminal.js';
 import { describeGroup } from './operation-groups.js';
 import { followOperation, printOutcome, type FollowOptions } from './operations.js';
+import { describeRanPast, previewPageOf } from './ran-past.js';
 import { warnOfSideEffects } from './side-effects.js';
 
 /** The options of a command that starts an operation. */
@@ -74,6 +75,12 @@ export const warnOfEarlierDead = (
         ? 'To restart the dead tasks of a thread in their order, use spool dead restart --thread ID.'
         : 'To keep the order, pause the queue, restart its dead tasks, retry, and then resume it.'),
   );
+};
+
+/** For a restart that asks no question, which would otherwise say this. */
+export const warnOfRanPast = ({ output }: CommandContext, preview: OperationPreview): void => {
+  const warning = describeRanPast(preview);
+  if (warning !== null) output.warning(warning);
 };
 
 /** A hold outlasts the deletion of its dead task, which then cannot be retried. */
@@ -179,11 +186,10 @@ export const runOperation = async (
     throw usageError(
       `Say which ${subject}s to ${doing}: ${subject === 'dead task' ? 'ids, ' : ''}a filter such as --queue, or --all.`,
     );
-  const preview = await client.operations.preview(
-    request,
-    { limit: 1 },
-    { timeoutMs: selectionTimeoutMs, signal: context.signal },
-  );
+  const preview = await client.operations.preview(request, previewPageOf(action), {
+    timeoutMs: selectionTimeoutMs,
+    signal: context.signal,
+  });
   const { eligible } = preview;
   const byQueue = describeQueues(preview);
   const subjects = `${counted(eligible, subject)}${byQueue === '' ? '' : ` (${byQueue})`}`;
@@ -193,8 +199,9 @@ export const runOperation = async (
   warnOfPending(context, preview);
   warnOfEarlierDead(context, preview);
   warnOfSideEffects(output, preview);
-  const returning = describeReturning(preview);
-  const caveat = returning === null ? '' : ` ${returning}`;
+  const caveat = [describeReturning(preview), describeRanPast(preview)]
+    .map((sentences) => (sentences === null ? '' : ` ${sentences}`))
+    .join('');
   if (options.dryRun === true)
     return await output.result(preview, `This would ${doing} ${subjects}.${caveat}`);
   // An erasure without tasks still removes the quoted errors of tasks that are no longer retained.
@@ -206,6 +213,7 @@ export const runOperation = async (
       ? ` That is every ${subject} in all of your queues.`
       : '';
   const question = `${verb}${isFinal === true ? ' for good' : ''} ${subjects}?${reach}${caveat}`;
+  if (options.yes === true) warnOfRanPast(context, preview);
   await output.confirm(question, options, needsTypedCount(request, eligible) ? eligible : undefined);
   const operation = await createAsPreviewed(context, request, preview, options);
   if (operation.total < eligible) warnOfPending(context, operation);

@@ -72,7 +72,10 @@ const addBreakerSetCommand = (breaker: Command): void => {
     .option('--no-refund', 'count every attempt')
     .addOption(listOption('--error-type <type>', 'only this error type is a failure; can be repeated'))
     .option('--any-error-type', 'every error type is a failure')
-    .addHelpText('after', '\nExample:\n  spool queues breaker set orders --error-type HTTP_503 --ramp 30s')
+    .addHelpText(
+      'after',
+      '\nExample:\n  spool queues breaker set orders --error-type TimeoutError --ramp 30s',
+    )
     .action(
       withContext(async ({ client, output }, name: string, options: BreakerOptions) => {
         const queue = await client.queues.patch(name, { breaker: breakerSettingsOf(options) });

@@ -110,6 +110,7 @@ export const showTask = async ({ output, client }: CommandContext, task: TaskDet
     ['restarted from', task.restartedFrom],
     ['payload edited', task.edit && describeEdit(task.edit)],
     ['restarted as', next?.edit === undefined ? restartedAs : `${restartedAs}, with an edited payload`],
+    ['superseded by', task.supersededBy],
     ['forwarded as', task.forwardedAs],
     ['died as', task.deadLetter && `${task.deadLetter.taskId} in ${task.deadLetter.queue}`],
     ['payload', escapedJson(task.payload)],
