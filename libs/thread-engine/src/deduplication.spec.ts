@@ -1,5 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
-import { decideReplacement, type DedupRequest, deduplicate } from './deduplication.js';
+import {
+  debouncedAtMs,
+  decideReplacement,
+  decideSuperseding,
+  deduplicate,
+  type DedupRequest,
+} from './deduplication.js';
 
 describe('The tasks of a request', () => {
   const fresh = (index: number) => ({ kind: 'new', index });
@@ -42,5 +48,29 @@ describe('A replaced task', () => {
     ['stays as it is once it has started', 1, 20, null],
   ])('%s', (_, attempt, debouncedToMs, expected) => {
     expect(decideReplacement({ attempt, scheduledAtMs: 10 }, debouncedToMs)).toBe(expected);
+  });
+});
+
+describe('debouncedAtMs', () => {
+  it.each([
+    [undefined, 900],
+    [1_000, 900],
+    [500, 600],
+    [0, 100],
+  ])('with the longest delay %s gives %i', (maxDelayMs, dueAtMs) => {
+    expect(debouncedAtMs({ requestedAtMs: 900, firstEnqueuedAtMs: 100, maxDelayMs })).toBe(dueAtMs);
+  });
+});
+
+describe('decideSuperseding', () => {
+  it.each([
+    [{}, 'cancel'],
+    [{ isWithWorker: true }, 'mark'],
+    [{ isSameWork: false }, 'leave'],
+    [{ isInJoin: true, isWithWorker: true }, 'leave'],
+  ])('for an older task with %j is %s', (older, decision) => {
+    expect(decideSuperseding({ isSameWork: true, isInJoin: false, isWithWorker: false, ...older })).toBe(
+      decision,
+    );
   });
 });
