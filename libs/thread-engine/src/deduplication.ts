@@ -58,14 +58,14 @@ export const deduplicate = (
 export interface ReplacedTask {
   readonly attempt: number;
   readonly scheduledAtMs: number;
-  /** Whether a worker has reserved the task, or may have run it before a crash. Both count as started (A1, A6). */
+  /** Whether a worker has reserved or released the task, or may have run it before a crash (A1, R11, A6). */
   readonly mayHaveRun?: boolean;
 }
 
 /**
  * Returns the time at which a replaced task is due: `debouncedToMs`, or else its old time. Returns null if the task has
- * started, even if it now waits for a retry. Its work may be half done, so it is not replaced, and the enqueue creates
- * a separate task.
+ * started, even if it now waits for a retry. Its idempotency key may be spent, so it is not replaced, and the enqueue
+ * creates a separate task.
  */
 export const decideReplacement = (
   { attempt, scheduledAtMs, mayHaveRun = false }: ReplacedTask,

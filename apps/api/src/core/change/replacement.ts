@@ -61,7 +61,7 @@ export const replaceOlder = async (
     });
     // After the window, the key only serves to find a task that must not run after the new one.
     if (!isWindowOpen && decision === 'leave') continue;
-    const mayHaveRun = older.isPossiblyRun || isReserved;
+    const mayHaveRun = older.isPossiblyRun || older.wasReleased || isReserved;
     const scheduledAtMs =
       older.queueId === queue.id
         ? decideReplacement({ mayHaveRun, ...older }, debounceOf(task, older, locked.nowMs))

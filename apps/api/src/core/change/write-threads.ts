@@ -73,7 +73,8 @@ const returnedTasks = ({ transaction, locked, changes, threadPlans }: Work): Map
       plan === undefined ? null : eligibleAtMsAfter(plan, member, { ordering, nowMs: locked.nowMs });
     const attempt = change.kind === 'returned' ? change.attempt : task.attempt;
     const isParked = transaction.parks(queue, task, eligibleAtMs, locked.nowMs);
-    updates.set(id, { id, scheduledAtMs, attempt, eligibleAtMs, isParked });
+    const isReleased = change.kind === 'returned' && task.lease !== null;
+    updates.set(id, { id, scheduledAtMs, attempt, eligibleAtMs, isParked, isReleased });
     if (eligibleAtMs === null) transaction.counters.add(task.queueId, 'waiting', 1);
     else transaction.ready.add(task.queueId, task.type, rankOf(task.priority, eligibleAtMs));
   }

@@ -2,11 +2,15 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 const columns = [
   ['tasks', 'superseded_by', 'BIGINT NULL'],
+  ['tasks', 'released', 'TINYINT NOT NULL DEFAULT 0'],
   ['finished_tasks', 'superseded_by', 'BIGINT NULL'],
   ['dedup_keys', 'window_ends_at', 'DATETIME(3) NULL'],
 ] as const;
 
-/** Lets a task name the newer task that takes its place, and lets a dedup key outlast its window. */
+/**
+ * Lets a task name the newer task that takes its place, and remember that a worker has released it. Lets a dedup key
+ * outlast its window.
+ */
 export class SupersedeTasks1764806000000 implements MigrationInterface {
   readonly name = 'SupersedeTasks1764806000000';
 

@@ -61,6 +61,8 @@ export interface LiveTask extends TaskLocation, TaskAttributes {
   readonly isPossiblyRun: boolean;
   /** The newer task that took this task's dedup key while a worker had this task (D2). */
   readonly supersededBy: string | null;
+  /** Whether a worker has had the task in an attempt that did not count (R11). */
+  readonly wasReleased: boolean;
   /** The task's consecutive lapses. Enough of them make it a suspect, which may be crashing its workers (R33). */
   readonly lapses: number;
   /** The task's effective priority: its own, or a priority inherited from another member of its thread (R21). */
@@ -75,6 +77,7 @@ export interface TaskUpdate {
   readonly eligibleAtMs: number | null;
   /** Whether the task goes into the lane of its limit key (see `claim/lanes.ts`). */
   readonly isParked?: boolean;
+  readonly isReleased?: boolean;
 }
 
 /** The columns that live, dead and finished tasks have in common. */
@@ -97,6 +100,7 @@ export interface LiveTaskRow extends TaskRow {
   awaited: number;
   possibly_run: number;
   superseded_by: string | null;
+  released: number;
   lapses: number;
   ready_priority: number;
 }
@@ -105,15 +109,16 @@ const byId = 'FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)';
 /** The columns of a {@link LiveTask} `t`. */
 export const liveColumns =
   't.id, t.queue_id, t.thread_key, t.thread_id, t.type, t.awaited, t.attempt, t.max_attempts, t.scheduled_at, ' +
-  `t.enqueued_at, t.ready_at, t.payload_bytes, t.ready_priority, t.possibly_run, t.superseded_by, t.lapses, ${attributesFrom('t')}`;
+  `t.enqueued_at, t.ready_at, t.payload_bytes, t.ready_priority, t.possibly_run, t.superseded_by, t.released, ` +
+  `t.lapses, ${attributesFrom('t')}`;
 const selectOwnBackoff = 'SELECT backoff FROM tasks WHERE id = ?';
 const selectLocations = `SELECT /* any order */ t.id, t.queue_id, t.thread_key ${byId}`;
 const lockTasksById = `SELECT /* any order */ ${liveColumns} ${byId} FOR UPDATE`;
 const updateTasksById = `
-  UPDATE /* any order */ ${rowTable({ id: 'BIGINT', scheduled: 'DATETIME(3)', attempt: 'INT', ready: 'DATETIME(3)', parked: 'INT' })} j
+  UPDATE /* any order */ ${rowTable({ id: 'BIGINT', scheduled: 'DATETIME(3)', attempt: 'INT', ready: 'DATETIME(3)', parked: 'INT', released: 'INT' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
   SET t.scheduled_at = j.scheduled, t.attempt = j.attempt, t.ready_at = j.ready, t.ready_priority = t.priority,
-    t.lane = COALESCE(IF(j.parked, t.limit_key, NULL), '')`;
+    t.lane = COALESCE(IF(j.parked, t.limit_key, NULL), ''), t.released = COALESCE(j.released, t.released)`;
 const updatePrioritiesById = `
   UPDATE ${rowTable({ id: 'BIGINT', own: 'INT', ready: 'INT' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
@@ -151,6 +156,7 @@ export const liveTaskOf = (row: LiveTaskRow): LiveTask => {
     isAwaited: row.awaited === 1,
     isPossiblyRun: row.possibly_run === 1,
     supersededBy: row.superseded_by,
+    wasReleased: row.released === 1,
     lapses: row.lapses,
     readyPriority: row.ready_priority,
     backoff: attributes.backoff,
@@ -191,6 +197,7 @@ export const updateTasks = (sql: Sql, updates: readonly TaskUpdate[]): void => {
       attempt: update.attempt,
       ready: sqlTimeOrNull(update.eligibleAtMs),
       parked: update.isParked === true ? 1 : undefined,
+      released: update.isReleased === true ? 1 : undefined,
     }));
   sql.defer(updateTasksById, [JSON.stringify(rows)]);
 };

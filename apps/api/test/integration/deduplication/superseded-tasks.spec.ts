@@ -30,7 +30,13 @@ const expectOnly = async (queue, first, second) => {
   const taken = await here.takeOne(queue);
   expect(taken).toMatchObject({ id: second.id, payload: 2, attempt: 1 });
   await here.complete([taken]);
-  expect((await here.queue(queue)).counts).toMatchObject({ ready: 0, backoff: 0, waiting: 0, inProgress: 0, dead: 0 });
+  expect((await here.queue(queue)).counts).toMatchObject({
+    ready: 0,
+    backoff: 0,
+    waiting: 0,
+    inProgress: 0,
+    dead: 0,
+  });
 };
 
 const closeWindow = async ({ id }) => {
@@ -48,6 +54,12 @@ describe('An older task that waits for its retry (D2)', () => {
   ])('is cancelled by %s', async (_, configuration, given) => {
     const { queue, edit, first } = await startFirst(configuration, given);
     await here.fail([first]);
+    await expectOnly(queue, first, await edit(2));
+  });
+
+  it('is cancelled after a release too, because its idempotency key may be spent', async () => {
+    const { queue, edit, first } = await startFirst();
+    await here.release([first]);
     await expectOnly(queue, first, await edit(2));
   });
 
