@@ -434,7 +434,7 @@ describe.each(shopKinds)('The relay on %s', (kind) => {
       ...Array.from({ length: 10 }, (_, index): Row => ['absent', `t${index}`, task('x')]),
     );
     const relay = start(['--port', `${port}`]);
-    await relay.untilPrinted('Warning: The outbox raises the dedup window');
+    await relay.untilPrinted('Row 2: ');
     await until('the details', async () =>
       (await get('/health/ready')).startsWith('ready\nBlocked threads: 12'),
     );

@@ -97,14 +97,15 @@ const idempotentRoutes = new Set<Route>([
 ]);
 
 /**
- * Whether a task's dedup key makes it safe to retry the enqueue. The modes `replace` and `debounce` are not safe,
- * because a retry would create a second task if the first has already started.
+ * Whether a task's key makes it safe to retry the enqueue. The modes `replace` and `debounce` are safe only with the
+ * `outboxKey` that a relay sends, because a retry would create a second task if the first has already started.
  */
 export const hasDedupKey = (task: unknown): boolean =>
   isRecord(task) &&
-  typeof task['dedupKey'] === 'string' &&
-  (task['dedupMode'] ?? 'keep') === 'keep' &&
-  task['dedupWindowMs'] !== 0;
+  (typeof task['outboxKey'] === 'string' ||
+    (typeof task['dedupKey'] === 'string' &&
+      (task['dedupMode'] ?? 'keep') === 'keep' &&
+      task['dedupWindowMs'] !== 0));
 
 const enqueuedTasks = (body: unknown): unknown[] =>
   isRecord(body) && Array.isArray(body['tasks']) ? body['tasks'] : [];

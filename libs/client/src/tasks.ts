@@ -5,7 +5,7 @@ import { isRecord, type Serializable } from './json.js';
 import { JsonBody, type BodyOf, type CallOptions, type QueryOf, type Transport } from './transport.js';
 import { namingTask, waitForEnd } from './waiting.js';
 
-type TaskRequest = Omit<BodyOf<typeof routes.enqueueTask>, 'payload'>;
+type TaskRequest = Omit<BodyOf<typeof routes.enqueueTask>, 'payload' | 'outboxKey' | 'outboxWindowMs'>;
 type NullableMember = 'type' | 'threadId' | 'limitKey';
 type WithoutNull<Value> = Value extends readonly unknown[] | Date
   ? Value
@@ -28,6 +28,7 @@ type TaskMembers = Pick<TaskRequest, NullableMember> & WithoutNull<Omit<TaskRequ
  * - `priority` goes from 0 (most urgent) to 9, and is 5 by default. It does not reorder a thread.
  * - `maxAttempts`, `backoff` and `ttlMs` override the settings of the queue.
  * - `dedupKey` prevents a second task with the same key within the dedup window.
+ * - `dedupMode: 'debounce'` runs only the last of several enqueues with one key. `maxDelayMs` limits how long it waits.
  *
  * @see `docs/reference/task-fields.md#options-of-an-enqueue`
  */
@@ -40,7 +41,7 @@ export type NewTask<Payload = unknown> = TaskMembers & {
  *
  * @see `docs/guides/follow-ups.md`
  */
-export type FollowUp = Omit<NewTask, 'dedupMode'> & { readonly queue?: string | undefined };
+export type FollowUp = Omit<NewTask, 'dedupMode' | 'maxDelayMs'> & { readonly queue?: string | undefined };
 
 /**
  * The task that Spool enqueues when the tasks of a join have ended. Its `delayMs` counts from that moment. The
@@ -59,7 +60,7 @@ export interface NewJoin<Final = FinalTask> {
 }
 
 /** Tasks to enqueue, each with a payload of its own type. */
-type NewTasks<Payloads extends readonly unknown[]> = {
+export type NewTasks<Payloads extends readonly unknown[]> = {
   readonly [Index in keyof Payloads]: NewTask<Payloads[Index]>;
 };
 

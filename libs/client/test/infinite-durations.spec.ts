@@ -62,7 +62,11 @@ describe('An infinite duration', () => {
       { dedupWindowMs },
     );
     await outbox.enqueue({}, 'q', endless);
-    expect(JSON.parse(write.mock.calls[0]?.[1][2] ?? '')).toEqual(longest);
+    expect(JSON.parse(write.mock.calls[0]?.[1][2] ?? '')).toEqual({
+      ...longest,
+      outboxKey: expect.any(String),
+      outboxWindowMs: Math.min(dedupWindowMs, longest.dedupWindowMs),
+    });
     await expect(outbox.enqueue({}, 'q', { ...endless, dedupWindowMs: Number.NaN })).rejects.toThrow('NaN');
   });
 });

@@ -62,7 +62,7 @@ export const addRelay = (program: Program): void => {
     )
     .option(
       '--dedup-window <duration>',
-      'how long Spool remembers each key, from 1m to 30d (default: 30d)',
+      'how long Spool remembers each row, from 1m to 30d (default: 30d)',
       durationArgument,
     )
     .option('--port <port>', 'serve /health/live, /health/ready and /metrics on this port', portArgument)

@@ -12,7 +12,7 @@ const adviceFor = ({ rowId, code }: BlockedThread, table: string): string => {
   const option = table === 'spool_outbox' ? '' : ` --table ${table}`;
   const repair =
     code === 'dedup_conflict'
-      ? 'Give the row a dedupKey of its own'
+      ? 'Give the row a key of its own'
       : `Fix the cause that "spool relay refused${option}" names`;
   return `${repair}, or drop its task with: spool relay discard ${rowId}${option}`;
 };

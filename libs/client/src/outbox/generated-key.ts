@@ -1,15 +1,9 @@
 /**
- * The prefix of the dedup keys that Spool's libraries generate for outbox tasks without a key. No other task ever has
- * the same key, so a longer deduplication window cannot cause a task to be dropped.
- */
-export const generatedKeyPrefix = 'outbox-';
-
-/**
- * Generates a dedup key with a UUID of version 7. The UUID begins with the time, so new keys touch only a few pages of
+ * Generates the identity of a row, with a UUID of version 7. The UUID begins with the time, so new keys touch only a few pages of
  * Spool's index. Its 74 random bits keep it unique, whatever the clock does.
  */
 export const generateKey = (nowMs: number): string => {
   const time = Math.floor(nowMs).toString(16).padStart(12, '0');
   const afterVersion = globalThis.crypto.randomUUID().slice(15);
-  return `${generatedKeyPrefix}${time.slice(0, 8)}-${time.slice(8)}-7${afterVersion}`;
+  return `outbox-${time.slice(0, 8)}-${time.slice(8)}-7${afterVersion}`;
 };

@@ -1,13 +1,9 @@
-import { issueMessage, limits, newTask, queueName } from '@spool/contracts';
-import { z } from 'zod';
-import { serialize, standInOf } from '../json-text.js';
-import { isRecord, sendableBody } from '../json.js';
-import { warningsTo } from '../logger.js';
-import type { NewTask } from '../tasks.js';
+import { limits } from '@spool/contracts';
+import { isRecord } from '../json.js';
+import type { NewTask, NewTasks } from '../tasks.js';
 import { wholeNumber } from '../worker/options.js';
 import type { OutboxDriver } from './drivers.js';
-import { generateKey } from './generated-key.js';
-import { hasShorterWindow, warnOfRaisedWindow } from './raised-window.js';
+import { newRowOf } from './new-row.js';
 import { OutboxRelay, type RelayOptions } from './relay.js';
 import { refusedTaskOf } from './rows.js';
 import { OutboxTable, type BlockedThreads, type OutboxStatus, type RefusedTask } from './table.js';
@@ -17,15 +13,14 @@ export interface OutboxOptions {
   /** The name of the outbox table in your database. The default is `spool_outbox`. */
   readonly table?: string;
   /**
-   * How long Spool remembers the `dedupKey` of each task, from one minute to 30 days. The default is 30 days, whatever
-   * the queue's setting is. If a relay crashes and no relay runs again within this time, the last batch that it sent
-   * can be enqueued twice.
+   * How long Spool remembers each row, so that a row that is sent again changes nothing. The range is one minute to
+   * 30 days, and the default is 30 days. If a relay crashes and no relay runs again within this time, the last batch
+   * that it sent can be enqueued twice. The window of a task's own `dedupKey` is independent of this one.
    */
   readonly dedupWindowMs?: number;
 }
 
 const minDedupWindowMs = 60_000;
-const request = z.object({ queue: queueName, task: newTask });
 
 /**
  * Enqueues tasks as part of a transaction in your own database. A relay sends a task to Spool only if its
@@ -61,34 +56,35 @@ export class Outbox<Transaction> {
   }
 
   /**
-   * Writes a task in a transaction. A task without a `dedupKey` gets a unique one. Rejects with a TypeError for an
-   * invalid task, while the transaction can still roll back, and for a pool in place of the transaction.
-   * If the task's `dedupWindowMs` is shorter than the outbox's
-   * window, the outbox uses its own window and emits a process warning.
+   * Writes a task in a transaction. Its `dedupKey`, mode and window mean the same as in a direct enqueue, but `replace`
+   * and `debounce` need a `threadId`. Rejects with a TypeError for an invalid task, while the transaction can still roll
+   * back, and for a pool in place of the transaction.
    *
    * To write a typed job, create the task with `await jobs.task({ type, payload })`, which validates the payload.
    */
   async enqueue<Payload>(transaction: Transaction, queue: string, task: NewTask<Payload>): Promise<void> {
     if (!isRecord(transaction))
       throw new TypeError('Pass the transaction as the first argument: enqueue(transaction, queue, task).');
-    if ((task.dedupMode ?? 'keep') !== 'keep')
+    await this.#table.insert(transaction, [newRowOf(queue, task, this.#dedupWindowMs)]);
+  }
+
+  /**
+   * Writes any number of tasks in a transaction, in their order, with one statement for every 1,000 tasks or about
+   * 4 MiB. If a task is invalid, it writes none, and the error names the index. Otherwise it is like {@link enqueue}.
+   */
+  async enqueueBatch<Payloads extends readonly unknown[]>(
+    transaction: Transaction,
+    queue: string,
+    tasks: NewTasks<Payloads>,
+  ): Promise<void> {
+    if (!isRecord(transaction) || !Array.isArray(tasks))
       throw new TypeError(
-        'An outbox cannot replace or debounce, because it may send a task twice: leave "dedupMode" out.',
+        'Pass a transaction, a queue and an array: enqueueBatch(transaction, queue, tasks).',
       );
-    const sendable = sendableBody({ ...task, payload: task.payload }, true);
-    const dedupKey = task.dedupKey ?? generateKey(Date.now());
-    const keyed = {
-      ...sendable,
-      dedupKey,
-      dedupWindowMs: Math.max(sendable.dedupWindowMs ?? 0, this.#dedupWindowMs),
-    };
-    const { error } = request.safeParse(standInOf(serialize({ queue, task: keyed })), {
-      error: issueMessage,
-    });
-    if (error !== undefined) throw new TypeError(`Spool would refuse this task.\n${z.prettifyError(error)}`);
-    if (hasShorterWindow(task, this.#dedupWindowMs))
-      warnOfRaisedWindow(warningsTo(undefined), queue, this.#dedupWindowMs);
-    await this.#table.insert(transaction, queue, keyed);
+    const rows = Array.from(tasks, (task: NewTask, index) =>
+      newRowOf(queue, task, this.#dedupWindowMs, index),
+    );
+    await this.#table.insert(transaction, rows);
   }
 
   /** Creates a relay, which moves committed tasks to Spool. Any number of relays may run at once. */

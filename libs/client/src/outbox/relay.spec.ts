@@ -2,7 +2,6 @@ import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { installClock, pass } from '../../test/fake-clock.js';
 import { silentLogger } from '../logger.js';
 import { MemorySpool } from '../testing/memory-spool.js';
-import { Outbox } from './outbox.js';
 import { OutboxRelay } from './relay.js';
 
 afterEach(() => void jest.restoreAllMocks());
@@ -44,20 +43,6 @@ describe('A busy relay', () => {
   it('sends the rows behind pages of refused rows that are always due', async () => {
     expect((await flush(250, 500, 1)).length).toBeLessThan(4);
   });
-});
-
-it('warns once for each queue when a writer raises the window of a given key', async () => {
-  const warning = jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
-  const driver = { dialect: 'mysql', read: async () => [], write: async () => undefined } as const;
-  const outbox = new Outbox(driver, { dedupWindowMs: 60_000 });
-  for (const task of [{ dedupKey: 'k' }, { dedupKey: 'k', dedupWindowMs: 60_000 }])
-    await outbox.enqueue({}, 'quiet', { payload: 1, ...task });
-  for (const dedupWindowMs of [0, 59_999])
-    await outbox.enqueue({}, 'loud', { payload: 1, dedupKey: 'k', dedupWindowMs });
-
-  expect(warning.mock.calls).toEqual([
-    [expect.stringContaining('queue loud to 60000 ms'), expect.anything()],
-  ]);
 });
 
 it('logs the start of an outage, a reminder each minute, and the end', async () => {

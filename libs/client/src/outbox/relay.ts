@@ -3,13 +3,12 @@ import { captureContextWithoutSpan } from '../async-context.js';
 import { positiveDuration } from '../durations.js';
 import { SpoolProblem } from '../errors.js';
 import { guardedLogger } from '../logged-errors.js';
-import { warningsTo, type Logger, type Warn } from '../logger.js';
+import type { Logger } from '../logger.js';
 import { ProblemLog } from '../problem-log.js';
 import { mayBeFromGateway } from '../refusals.js';
 import { boundedRetryAfterMs, jitteredDelayMs, wait } from '../retry.js';
 import type { SpoolClient } from '../spool-client.js';
 import { FullQueues } from './full-queues.js';
-import { warnOfRaisedWindow } from './raised-window.js';
 import { RoundClock } from './round-clock.js';
 import { checkRow } from './rows.js';
 import { BatchSender } from './sending.js';
@@ -71,14 +70,13 @@ const failureDelays = { initialMs: 200, maxMs: 5_000 };
 
 /**
  * Moves committed tasks from an outbox to Spool, and deletes their rows. Relays need no locks. A relay sends a row only
- * after Spool has the earlier rows of the same thread, and the dedup key makes it harmless to send a row twice.
+ * after Spool has the earlier rows of the same thread, and a row's key makes it harmless to send it twice.
  */
 export class OutboxRelay {
   readonly #options: Required<RelayOptions>;
   readonly #stopping = new AbortController();
   readonly #sender: BatchSender;
   readonly #fullQueues: FullQueues;
-  readonly #warn: Warn;
   readonly #activity = { isWorking: false, relayed: 0, failures: 0 };
   #running: Promise<void> | null = null;
 
@@ -89,7 +87,6 @@ export class OutboxRelay {
     private readonly dedupWindowMs: number = limits.dedupWindowMs,
   ) {
     this.#sender = new BatchSender(client, this.#stopping.signal);
-    this.#warn = warningsTo(logger);
     this.#options = {
       client,
       logger: guardedLogger(logger),
@@ -168,10 +165,7 @@ export class OutboxRelay {
         await this.#markRefused(row.id, checked.refusal);
         const fields = { err: new TypeError(checked.refusal), outboxId: row.id, queue: row.queue };
         this.#options.logger.error(fields, 'A row of the outbox is malformed.');
-      } else if (row.threadHex === null || !held.has(row.threadHex)) {
-        valid.push(checked);
-        if (checked.hasRaisedWindow) warnOfRaisedWindow(this.#warn, row.queue, this.dedupWindowMs);
-      }
+      } else if (row.threadHex === null || !held.has(row.threadHex)) valid.push(checked);
     }
     return valid;
   }

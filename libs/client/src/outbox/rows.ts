@@ -5,8 +5,6 @@ import { replaceData } from '../json-tokens.js';
 import { assertSerializable } from '../json.js';
 import type { NewTask } from '../tasks.js';
 import { bytesOfHex, hexOf, strictTextOf, textOf } from './bytes.js';
-import { generatedKeyPrefix } from './generated-key.js';
-import { hasShorterWindow } from './raised-window.js';
 import { mismatchCode, type OutboxRow, type RefusedTask, type StoredRow } from './table.js';
 
 /** Why a row cannot be sent. The reason is logged, so it never quotes the payload. */
@@ -77,11 +75,29 @@ const threadOf = (hex: string | null, named: unknown): { readonly id: string | n
   return { refusal: `${mismatchCode}: ${otherThreadHex}: ${advice}`, otherThreadHex };
 };
 
+const isKey = (value: unknown): boolean => typeof value === 'string' && value !== '';
+
+/** Explains why it is not safe to send a task twice. Its identity is its `outboxKey`, or else its `dedupKey`. */
+const findUnsafeRepeat = (task: Members, hasOutboxKey: boolean, hasThread: boolean): string | null => {
+  const isReplacing = (task['dedupMode'] ?? 'keep') !== 'keep';
+  if (hasOutboxKey) {
+    if (!isKey(task['outboxKey'])) return 'invalid_task: "outboxKey" must be a string, such as a UUID.';
+    return isReplacing && !hasThread
+      ? 'invalid_dedup_mode: Only a thread keeps rows in order, so without one "dedupMode" can only be "keep".'
+      : null;
+  }
+  if (!isKey(task['dedupKey']))
+    return 'missing_dedup_key: The task needs a string as its "outboxKey", such as a UUID.';
+  return isReplacing
+    ? 'invalid_dedup_mode: A relay may send a task twice, so this "dedupMode" needs an "outboxKey", such as a UUID.'
+    : null;
+};
+
 /** Validates a row. Returns its task in a form that is safe to send twice, or the reason why the row is malformed. */
 export const checkRow = (
   { id, queue, threadHex, bytes }: StoredRow,
   minWindowMs: number,
-): (OutboxRow & { readonly hasRaisedWindow: boolean }) | Malformed => {
+): OutboxRow | Malformed => {
   if (bytes === null)
     return {
       refusal: `row_too_large: A task can have at most ${limits.taskBodyBytes} bytes. Store the data elsewhere, and send a reference to it.`,
@@ -96,24 +112,17 @@ export const checkRow = (
     return { refusal: 'invalid_task: "payload" is required. Write null if you have no data.' };
   const issue = findHiddenIssue(text);
   if (issue !== null) return { refusal: `invalid_task: ${issue}` };
-  if (typeof task.dedupKey !== 'string' || task.dedupKey === '')
-    return { refusal: 'missing_dedup_key: The task needs a string as its "dedupKey", such as a UUID.' };
-  if ((task.dedupMode ?? 'keep') !== 'keep')
-    return {
-      refusal: 'invalid_dedup_mode: A relay may send a task twice, so "dedupMode" can only be "keep".',
-    };
+  const hasOutboxKey = (task['outboxKey'] ?? null) !== null;
+  const refusal = findUnsafeRepeat(task, hasOutboxKey, thread.id !== null);
+  if (refusal !== null) return { refusal };
   const { error } = queueName.safeParse(queue);
   if (error !== undefined) return { refusal: `invalid_queue: ${error.issues[0]?.message}` };
-  const windowMs = task.dedupWindowMs ?? 0;
-  const dedupWindowMs = typeof windowMs === 'number' ? Math.max(windowMs, minWindowMs) : windowMs;
-  const hasRaisedWindow =
-    hasShorterWindow(task, minWindowMs) && !task.dedupKey.startsWith(generatedKeyPrefix);
-  return {
-    id,
-    queue,
-    hasRaisedWindow,
-    task: { ...task, ...(thread.id !== null && { threadId: thread.id }), dedupWindowMs },
+  const windowName = hasOutboxKey ? 'outboxWindowMs' : 'dedupWindowMs';
+  const givenMs = task[windowName] ?? 0;
+  const window: Members = {
+    [windowName]: typeof givenMs === 'number' ? Math.max(givenMs, minWindowMs) : givenMs,
   };
+  return { id, queue, task: { ...task, ...(thread.id !== null && { threadId: thread.id }), ...window } };
 };
 
 /** Converts a refused row for `Outbox.refused`. It accepts any content, however malformed. */

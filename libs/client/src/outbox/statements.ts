@@ -12,6 +12,12 @@ export interface Slots {
   text(hex: string): string;
 }
 
+/** The slots of a write. Every driver accepts parameters for a write. */
+interface WriteSlots extends Slots {
+  /** A value that is always passed as a parameter. */
+  bound(value: string | null): string;
+}
+
 type Statement = (slots: Slots) => string;
 
 /**
@@ -44,21 +50,16 @@ export class Statements<Transaction> {
     }
   }
 
-  /**
-   * Runs a write. If the statement has `?` placeholders that do not come from `Slots`, pass their values as `leading`.
-   * Those placeholders must come first in the statement.
-   */
-  async write(
-    statement: Statement,
-    leading: (string | null)[] = [],
-    transaction?: Transaction,
-  ): Promise<void> {
-    const values = [...leading];
-    let position = 0;
-    const text = statement(this.#slots(this.driver.prepares === true ? values : null));
-    const inDialect =
-      this.driver.dialect === 'mysql' ? text : text.replaceAll('?', () => `$${(position += 1)}`);
-    await this.driver.write(inDialect, values, transaction);
+  async write(statement: (slots: WriteSlots) => string, transaction?: Transaction): Promise<void> {
+    const values: (string | null)[] = [];
+    const text = statement({
+      ...this.#slots(this.driver.prepares === true ? values : null),
+      bound: (value) => {
+        values.push(value);
+        return this.driver.dialect === 'mysql' ? '?' : `$${values.length}`;
+      },
+    });
+    await this.driver.write(text, values, transaction);
   }
 
   #slots(values: (string | null)[] | null): Slots {

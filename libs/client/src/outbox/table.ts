@@ -1,6 +1,5 @@
-import { limits } from '@spool/contracts';
+import { limits, utf8Bytes } from '@spool/contracts';
 import { z } from 'zod';
-import { serialize } from '../json-text.js';
 import type { NewTask } from '../tasks.js';
 import { bytesOfBase64, bytesOfHex, hexOf, textOf } from './bytes.js';
 import type { OutboxDriver } from './drivers.js';
@@ -11,6 +10,14 @@ export interface OutboxRow {
   readonly id: string;
   readonly queue: string;
   readonly task: NewTask;
+}
+
+/** A row to insert. */
+export interface NewRow {
+  readonly queue: string;
+  readonly threadId: string | null;
+  /** The task as JSON. */
+  readonly text: string;
 }
 
 /** A raw outbox row. Any program may have written it, so it may be malformed. */
@@ -154,6 +161,25 @@ const blockedRow = z.object({
 const padded = (ids: readonly bigint[]): bigint[] =>
   Array.from({ length: 10 ** Math.ceil(Math.log10(ids.length)) }, (_, index) => ids[index] ?? ids[0] ?? 0n);
 
+/** The size of one INSERT. Even with every character escaped, it fits into MariaDB's default packet of 16 MiB. */
+const insertLimit = { rows: 1_000, bytes: 4 * 1024 * 1024 };
+
+const splitForInserts = (rows: readonly NewRow[]): NewRow[][] => {
+  const parts: NewRow[][] = [];
+  let partBytes = 0;
+  for (const one of rows) {
+    const [part, bytes] = [parts.at(-1), utf8Bytes(one.text)];
+    if (part !== undefined && part.length < insertLimit.rows && partBytes + bytes <= insertLimit.bytes) {
+      part.push(one);
+      partBytes += bytes;
+    } else {
+      parts.push([one]);
+      partBytes = bytes;
+    }
+  }
+  return parts;
+};
+
 /** The table of an outbox in the application's database. */
 export class OutboxTable<Transaction> {
   readonly #statements: Statements<Transaction>;
@@ -189,13 +215,17 @@ export class OutboxTable<Transaction> {
     await this.driver.write(this.definition, []);
   }
 
-  async insert(transaction: Transaction, queue: string, task: NewTask): Promise<void> {
-    await this.#statements.write(
-      (slots) =>
-        `INSERT INTO ${this.name} (queue, thread_id, task, created_at_ms) VALUES (?, ?, ?, ${slots.number(Date.now())})`,
-      [queue, task.threadId ?? null, serialize(task).text],
-      transaction,
-    );
+  /** Inserts rows, whose ids then ascend in the given order. */
+  async insert(transaction: Transaction, rows: readonly NewRow[]): Promise<void> {
+    const nowMs = Date.now();
+    for (const part of splitForInserts(rows))
+      await this.#statements.write((slots) => {
+        const tuples = part.map(
+          ({ queue, threadId, text }) =>
+            `(${slots.bound(queue)}, ${slots.bound(threadId)}, ${slots.bound(text)}, ${slots.number(nowMs)})`,
+        );
+        return `INSERT INTO ${this.name} (queue, thread_id, task, created_at_ms) VALUES ${tuples.join(', ')}`;
+      }, transaction);
   }
 
   /**

@@ -10,10 +10,13 @@ export class MemoryOutbox extends Outbox<object> {
     super({
       dialect: 'mysql',
       read: () => Promise.resolve([]),
-      // Enqueue the task of an INSERT. Other statements are ignored, because they come without values.
-      write: async (_statement, [queue, _threadId, text]) => {
-        if (typeof queue === 'string' && typeof text === 'string')
-          await client.tasks.enqueue(queue, parseKeepingPayloads(text) as NewTask);
+      // An INSERT has three values for each row. Other statements are ignored, because they come without values.
+      write: async (_statement, values) => {
+        for (let start = 0; start < values.length; start += 3) {
+          const [queue, _threadId, text] = values.slice(start, start + 3);
+          if (typeof queue === 'string' && typeof text === 'string')
+            await client.tasks.enqueue(queue, parseKeepingPayloads(text) as NewTask);
+        }
       },
     });
   }

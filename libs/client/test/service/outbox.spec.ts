@@ -62,9 +62,27 @@ describe('The outbox of a MemorySpool', () => {
     const [queue, memory] = [await makeQueue(), new MemorySpool()];
     await memory.client.queues.put(queue, { dedupWindowMs: 0 });
     const play = async ({ outbox, client }, transaction: object) => {
-      const task = { payload: { order: 7 }, dedupKey: 'once', tags: ['reminder'], delayMs: 60_000 };
-      for (const one of [task, task, { payload: 2, type: 'other' }])
-        await outbox.enqueue(transaction, queue, one);
+      const task = {
+        payload: { order: 7 },
+        dedupKey: 'once',
+        dedupWindowMs: 60_000,
+        tags: ['reminder'],
+        delayMs: 60_000,
+      };
+      const edit = {
+        type: 'edit',
+        threadId: queue,
+        dedupKey: 'edit',
+        dedupMode: 'replace',
+        dedupWindowMs: 60_000,
+      };
+      await outbox.enqueue(transaction, queue, task);
+      await outbox.enqueueBatch(transaction, queue, [task, { payload: 2, type: 'other' }]);
+      await outbox.enqueueBatch(
+        transaction,
+        queue,
+        [3, 4].map((payload) => ({ payload, ...edit })),
+      );
       await expect(outbox.enqueue(transaction, queue, { ...task, priority: -1 })).rejects.toThrow(TypeError);
       await outbox.relay({ client }).flush();
       const { items } = await client.tasks.list({ queue });
@@ -169,6 +187,7 @@ describe('An outbox', () => {
       threadId: 'ann',
       payload: 1,
       dedupKey: 'taken',
+      dedupWindowMs: 3_600_000,
     });
     await outbox.enqueue(shop().writer, queue, { type: 'behind', threadId: 'ann', payload: 1 });
     await flush(3_600_000);
@@ -197,7 +216,7 @@ describe('An outbox', () => {
     await client.queues.patch(full, { limits: { maxLive: 1 } });
     const stored = { payload: 0, dedupKey: 'stored', dedupWindowMs: 3_600_000 };
     await client.tasks.enqueue(full, stored);
-    await outbox.enqueue(shop().writer, full, { payload: 0, dedupKey: stored.dedupKey });
+    await outbox.enqueue(shop().writer, full, stored);
     for (const [threadId, flood] of [
       ['near', 1],
       ['far', 210],
@@ -278,7 +297,7 @@ describe('An outbox', () => {
   it('refuses options out of range, and a task that is not safe to send twice', async () => {
     await expect(
       shop().outbox.enqueue(shop().writer, 'orders', { payload: 1, dedupMode: 'replace' }),
-    ).rejects.toThrow('cannot replace');
+    ).rejects.toThrow('needs a "dedupKey"');
     for (const options of [
       { table: 'a; DROP' },
       { dedupWindowMs: 59_999 },
