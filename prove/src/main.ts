@@ -22,6 +22,7 @@ import { snapshotStage } from './faults/snapshot-stage.js';
 import { reasonUndecided, type Stage, type Verdict, verdictOf } from './stage.js';
 import { backlogsStage } from './traffic/backlog-traffic.js';
 import { quietQueuesStage } from './traffic/quiet-traffic.js';
+import { outboxStage } from './faults/outbox-stage.js';
 import { stepsStage } from './faults/steps-stage.js';
 import { suspectsStage } from './traffic/suspect-traffic.js';
 import { turnsStage } from './traffic/turn-traffic.js';
@@ -42,6 +43,7 @@ const stages: readonly Stage[] = [
   limitsStage,
   hotThreadsStage,
   stepsStage,
+  outboxStage,
   suspectsStage,
   snapshotStage,
   pushStage,

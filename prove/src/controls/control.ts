@@ -43,6 +43,7 @@ export interface Control {
     | 'pipelines'
     | 'joins'
     | 'expiry'
+    | 'outbox'
     | 'early-tasks'
     | 'quiet-queues'
     | 'turns'

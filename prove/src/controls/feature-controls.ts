@@ -426,6 +426,20 @@ export const featureControls: readonly Control[] = [
     needsMinutes: true,
   },
   {
+    name: 'a row of an outbox that is sent again replaces a newer payload',
+    layers: wrongApi('core/change/outbox-keys.js', 'outboxKey === undefined ? null', 'true ? null'),
+    reason: /^versions: .* (after version|ends with version [1-9])/,
+    trouble: 'none',
+    workload: 'outbox',
+  },
+  {
+    name: 'a superseded task is retried after the newer task',
+    layers: wrongEngine('deduplication.js', "isWithWorker ? 'mark' : 'cancel'", "'leave'"),
+    reason: /^versions: .* after version/,
+    trouble: 'none',
+    workload: 'outbox',
+  },
+  {
     name: 'an enqueue gets no response',
     layers: wrongApi(
       'features/tasks/tasks.controller.js',

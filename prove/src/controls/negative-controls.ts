@@ -22,6 +22,7 @@ import { JoinTraffic } from '../traffic/join-traffic.js';
 import { BreakerTraffic, LimitedTraffic } from '../traffic/limited-traffic.js';
 import { type DeadEntries, leaveDeadEntries } from '../faults/dead-entries.js';
 import { awaitBookmarks, judgeBookmarks, underSnapshot } from '../faults/open-snapshot.js';
+import { OutboxTraffic } from '../traffic/outbox-traffic.js';
 import { OverrideTraffic } from '../traffic/override-traffic.js';
 import { PipelineTraffic } from '../traffic/pipeline-traffic.js';
 import { purgeWhile } from '../traffic/purges.js';
@@ -344,6 +345,7 @@ const runModified = async (
       if (workload === 'pipelines') return await press(new PipelineTraffic(installation, new Random(seed)));
       if (workload === 'joins') return await press(new JoinTraffic(installation, new Random(seed)));
       if (workload === 'expiry') return await press(new ExpiryTraffic(installation, new Random(seed)));
+      if (workload === 'outbox') return await press(new OutboxTraffic(installation, new Random(seed)));
       if (workload === 'breaker') return await press(new BreakerTraffic(installation, new Random(seed)));
       return workload === 'commands'
         ? await commandOn(installation, seed)

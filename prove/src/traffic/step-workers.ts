@@ -18,8 +18,8 @@ export interface Handout {
   readonly receivedAtMs: number;
 }
 
-/** A handler completes its task with these follow-ups, or lets it die. */
-export type Handler = (task: Handout['task']) => readonly object[] | 'dies';
+/** A handler completes its task with these follow-ups, fails the attempt, or lets the task die. */
+export type Handler = (task: Handout['task']) => readonly object[] | 'fails' | 'dies';
 
 interface Completion {
   readonly id: string;
