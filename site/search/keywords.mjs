@@ -37,6 +37,8 @@ export const keywords = {
     'cpu bound pytest sqlalchemy',
   'docs/guides/fastapi.md': 'starlette uvicorn asgi lifespan',
   'docs/guides/go.md': 'golang goroutine slog river asynq sdk library',
+  'docs/guides/sync-records.md':
+    'synchronize replicate mirror crm integration stale overwrite latest version wins',
   'docs/guides/outbox.md': 'transactional atomic commit rollback dual write same transaction relay prisma',
   'docs/guides/testing.md':
     'mock fake stub in memory jest vitest integration test junit pytest without server',

@@ -47,6 +47,7 @@ export const questions = [
   ['What happens to running jobs when I redeploy my workers?', 'workers'],
   ['Where do jobs go after they run out of attempts?', 'retries-and-dead-tasks'],
   ['Why am I getting connection refused from another machine?', 'runbooks', 'deploy'],
+  ['How do I sync records to a CRM?', 'sync-records'],
   ['max_retries', 'coming-from-other-queues'],
   ['maximum_retries', 'retries-and-dead-tasks', 'queue-settings'],
   ['retyr policy', 'retries-and-dead-tasks'],

@@ -18,7 +18,7 @@ const cli = commandLineOf(spool);
 const terminal = setUpTerminal(spool);
 const receiver = setUpRecordingReceiver();
 const signingSecret = `whsec_${'a'.repeat(32)}`;
-const outage = { error: { type: 'HTTP_503', message: 'The bank answered 503' }, retryable: false };
+const outage = { error: { type: 'TimeoutError', message: 'The bank answered 503' }, retryable: false };
 
 const blocks = pages.flatMap((page) => codeBlocksOf(page)).map(({ code }) => code);
 const usedBlocks = new Set<string>();
@@ -87,7 +87,7 @@ describe('The examples of the pages on the command line', () => {
       const held = await tasks.dequeue('orders', { max: 10, waitMs: 200 });
       if (held.length > 0) await tasks.complete(held);
     });
-    expect(restarted).toMatch(/HTTP_503[^]*This would restart 4 dead tasks[^]*: 4 tasks restarted/);
+    expect(restarted).toMatch(/TimeoutError[^]*This would restart 4 dead tasks[^]*: 4 tasks restarted/);
   });
 
   const tail = block('spool tail');
@@ -100,7 +100,7 @@ describe('The examples of the pages on the command line', () => {
       await tasks.fail(await tasks.dequeue('orders', { max: 10 }), outage);
       await tasks.dequeue('mail', { waitMs: 200 });
     });
-    expect(printed).toMatch(/^\S+ +died +task \d+ of orders, HTTP_503 The bank answered 503\n/);
+    expect(printed).toMatch(/^\S+ +died +task \d+ of orders, TimeoutError The bank answered 503\n/);
   });
 
   const profiles = block('spool profiles set');

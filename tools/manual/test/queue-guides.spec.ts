@@ -26,7 +26,7 @@ let pushSecret = '';
 beforeAll(async () => {
   pushSecret = await terminal.run(`${makeSecret?.code}printenv SPOOL_PUSH_SECRET | tr -d '\\n'`);
   await here.putQueue('newsletters');
-  await makeDead(here, 'newsletters', repeat(7), { error: { type: 'HTTP_503', message: 'Down.' } });
+  await makeDead(here, 'newsletters', repeat(7), { error: { type: 'TimeoutError', message: 'Down.' } });
   await makeDead(here, 'newsletters', repeat(1), { error: { type: 'HTTP_400', message: 'Invalid.' } });
   await here.putQueue('webhooks');
   for (const message of ['Order 17 not found', 'Order 18 not found'])

@@ -173,7 +173,7 @@ describe('The runbooks', () => {
   it('pause a queue, and restart its dead tasks', async () => {
     await calls.putQueue('orders');
     const tasks = Array.from({ length: 7 }, () => ({}));
-    await makeDead(calls, 'orders', tasks, { error: { type: 'HTTP_503', message: 'down' } });
+    await makeDead(calls, 'orders', tasks, { error: { type: 'TimeoutError', message: 'down' } });
     const { id } = await calls.enqueue('orders');
 
     await runLine(blockWith(page, 'sh', 'queues pause'));
