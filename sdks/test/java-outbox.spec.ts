@@ -8,11 +8,19 @@ import { Outbox } from '@spool/client/outbox';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { startHttpProxy } from '@spool/test-bed/support/http-servers.js';
 import { inRepository } from '@spool/test-bed/support/manual.js';
-import { insertOf, malformed, task, type Row } from '@spool/test-bed/support/outbox-rows.js';
+import {
+  insertOf,
+  malformed,
+  needingThread,
+  sentWindows,
+  task,
+  type Row,
+} from '@spool/test-bed/support/outbox-rows.js';
 import { shopKinds, startShopServer } from '@spool/test-bed/support/shop-server.js';
 import { forAllTests, freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { buildTimeoutMs, builtJava, classpathOf, quickStart } from './java/maven.js';
 import { setUpProcesses } from './java/processes.js';
+import { expectNewestVersions } from './support/outbox-versions.js';
 
 beforeAll(() => builtJava(), buildTimeoutMs);
 const spool = setUpSpool({ atEnd: expectConsistent });
@@ -57,14 +65,14 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
   const outbox = () => new Outbox(shop().driver);
   const codes = async () => (await outbox().refused()).map(({ refusal }) => refusal.split(':')[0]);
   const address = () => shop().url.replace(/^.*@localhost/, '127.0.0.1');
-  const startJava = (url: string, ...queues: string[]) =>
+  const startProgram = (name: string, url: string, queues: string[]) =>
     start(
       [
         'java',
         ...quickStart,
         '-cp',
         classpathOf('spool-spring-boot-starter'),
-        'dev.spool.spring.RelayProgram',
+        `dev.spool.spring.${name}`,
         ...queues,
       ],
       {
@@ -73,6 +81,7 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
         SPOOL_API_KEY: spool.apiKey,
       },
     );
+  const startJava = (url: string, ...queues: string[]) => startProgram('RelayProgram', url, queues);
   const startNode = (url: string) =>
     start([process.execPath, inRepository('apps/cli/bin/spool.js'), 'relay', '--poll', '10ms'], {
       SPOOL_OUTBOX_DATABASE_URL: `${shop().driver.dialect}://root@${address()}`,
@@ -125,6 +134,32 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
     expect(await typesIn(queue)).toEqual([...Object.keys(malformed), 'late']);
     for (const index of malformed.keys()) expect(await typesIn(`${queue}-${index}`)).toEqual(['before']);
     expect(await relay.end()).not.toContain('card 4111');
+  });
+
+  it('debounces, throttles for a second, and writes many tasks in their order', async () => {
+    await startProgram('WriterProgram', spool.url, [queue]).untilPrinted('Written');
+    await expectNewestVersions(new SpoolClient({ url: spool.url, apiKey: spool.apiKey }), queue);
+  });
+
+  it("raises only the window of a row's identity, and refuses a mode without a thread", async () => {
+    await client().queues.patch(queue, { dedupWindowMs: 5_000 });
+    await outbox().createTable();
+    await insert(
+      ...needingThread.map((text): Row => [queue, null, text]),
+      ...sentWindows.map(([text]): Row => [queue, queue, text]),
+    );
+    const sent: Record<string, unknown>[] = [];
+    gate = (request, forward) => {
+      if (request.includes('/tasks/batch {'))
+        sent.push(...JSON.parse(request.slice(request.indexOf('{'))).tasks);
+      return forward();
+    };
+    await untilPending(startJava(gateway().url, '--short-window'), needingThread.length);
+
+    expect(await codes()).toEqual(needingThread.map(() => 'invalid_dedup_mode'));
+    expect(sent.map(({ dedupWindowMs, outboxWindowMs }) => ({ dedupWindowMs, outboxWindowMs }))).toEqual(
+      sentWindows.map(([, windows]) => windows),
+    );
   });
 
   it('keeps each row once and in order beside spool relay, with refused rows and kills', async () => {
@@ -246,7 +281,7 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
       await writer.untilPrinted('A task is written to the database tenant, but the relay');
     });
 
-  it('names the threads behind refused rows, and warns of a raised window', async () => {
+  it('names the threads behind refused rows', async () => {
     await outbox().createTable();
     const remind = (payload: number) =>
       task('remind', { dedupKey: 'remind-7', dedupWindowMs: 1_000, payload });
@@ -256,7 +291,6 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
       [queue, null, task('torn', { threadId: 'bob' })],
     );
     const relay = startJava(spool.url);
-    await relay.untilPrinted(`The outbox raises the dedup window of a task for the queue ${queue}`);
     await relay.until('the refusals', async () => (await codes()).length === 2);
     await relay.end();
 

@@ -209,6 +209,8 @@ type NewTask struct {
 	// With the DedupMode "replace", a repeat gives its payload to a task that has not
 	// started. With "debounce", it also gives its time. A follow-up can do neither.
 	DedupMode string `json:"dedupMode,omitempty"`
+	// A debounced task is due at the latest MaxDelay after its first enqueue.
+	MaxDelay time.Duration `json:"-"`
 	// DedupWindow is how long Spool remembers DedupKey. The default is the queue's.
 	DedupWindow time.Duration `json:"-"`
 }
@@ -236,10 +238,11 @@ func (t NewTask) encode(queue string) (json.RawMessage, error) {
 		NewTask
 		Queue         string    `json:"queue,omitempty"`
 		DelayMs       int64     `json:"delayMs,omitempty"`
+		MaxDelayMs    int64     `json:"maxDelayMs,omitempty"`
 		TTLMs         int64     `json:"ttlMs,omitempty"`
 		DedupWindowMs int64     `json:"dedupWindowMs,omitempty"`
 		BackoffMs     backoffMs `json:"backoff,omitzero"`
-	}{t, queue, max(ms(t.Delay), 0), ms(t.TTL), ms(t.DedupWindow), backoffMs{t.Backoff, ms(t.Backoff.Initial), ms(t.Backoff.Max)}})
+	}{t, queue, max(ms(t.Delay), 0), ms(t.MaxDelay), ms(t.TTL), ms(t.DedupWindow), backoffMs{t.Backoff, ms(t.Backoff.Initial), ms(t.Backoff.Max)}})
 }
 
 // Enqueue stores a task, and returns its id. It repeats a failed call for up to

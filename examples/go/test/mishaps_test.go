@@ -522,11 +522,12 @@ func TestSendsOnlyFieldsThatAreSet(t *testing.T) {
 	at := time.Date(2100, 1, 2, 3, 4, 5, 678_999_999, time.FixedZone("", 3600+5))
 	for fields, task := range map[string]spool.NewTask{
 		``: {ScheduledAt: time.Time{}.In(at.Location()), Delay: -time.Second},
-		`,"scheduledAt":"2100-01-02T02:04:00.678999999Z"`:                    {ScheduledAt: at},
-		`,"expiresAt":"2100-01-02T02:04:00.678999999Z"`:                      {ExpiresAt: at},
-		`,"delayMs":1,"ttlMs":1,"dedupWindowMs":1,"backoff":{"initialMs":1}`: {Delay: 1, TTL: 1, DedupWindow: 1, Backoff: spool.Backoff{Initial: 1}},
-		`,"backoff":{"type":"fixed"}`:                                        {Backoff: spool.Backoff{Type: "fixed"}},
-		`,"backoff":{"factor":1.5,"jitter":0.5,"maxMs":60000}`:               {Backoff: spool.Backoff{Factor: 1.5, Jitter: 0.5, Max: time.Minute}},
+		`,"scheduledAt":"2100-01-02T02:04:00.678999999Z"`:                          {ScheduledAt: at},
+		`,"expiresAt":"2100-01-02T02:04:00.678999999Z"`:                            {ExpiresAt: at},
+		`,"delayMs":1,"ttlMs":1,"dedupWindowMs":1,"backoff":{"initialMs":1}`:       {Delay: 1, TTL: 1, DedupWindow: 1, Backoff: spool.Backoff{Initial: 1}},
+		`,"dedupKey":"edit","dedupMode":"debounce","delayMs":1,"maxDelayMs":60000`: {DedupKey: "edit", DedupMode: "debounce", Delay: 1, MaxDelay: time.Minute},
+		`,"backoff":{"type":"fixed"}`:                                              {Backoff: spool.Backoff{Type: "fixed"}},
+		`,"backoff":{"factor":1.5,"jitter":0.5,"maxMs":60000}`:                     {Backoff: spool.Backoff{Factor: 1.5, Jitter: 0.5, Max: time.Minute}},
 	} {
 		s.enqueue(task)
 		s.check(string(sent) == `{"tasks":[{"payload":null`+fields+`}]}`, string(sent))

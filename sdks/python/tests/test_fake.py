@@ -3,10 +3,20 @@ from __future__ import annotations
 import asyncio
 import functools
 from dataclasses import dataclass
+from datetime import timedelta
 
 import pytest
 
-from spool import InvalidPayloadError, JsonCodec, NewTask, SpoolError, Task, TaskFailedError, Worker
+from spool import (
+    Declarations,
+    InvalidPayloadError,
+    JsonCodec,
+    NewTask,
+    SpoolError,
+    Task,
+    TaskFailedError,
+    Worker,
+)
 from spool.testing import AsyncFakeClient, FakeClient
 
 worker = Worker("orders", client=FakeClient())
@@ -152,3 +162,29 @@ def test_refuses_what_it_cannot_do():
         FakeClient().outbox_rows()
     with pytest.raises(ValueError, match="attempts"):
         FakeClient().run(count, NewTask(0), attempts=2)
+
+
+def test_caps_the_delay_of_a_debounced_task():
+    fake = FakeClient()
+    for delay in (3600, 1):
+        fake.enqueue(
+            "q", NewTask(1, dedup_key="k", dedup_mode="debounce", delay=delay, max_delay=60)
+        )
+    delays = [task.scheduled_at - task.enqueued_at for task in fake.enqueued("q")]
+    assert [round(delay / timedelta(seconds=1)) for delay in delays] == [60, 1]
+
+
+def test_accepts_settings_that_have_no_effect_in_it():
+    settings = {
+        "maxAttempts": 3,
+        "breaker": {"errorTypes": ["ConnectError"]},
+        "limits": {"maxLive": 1},
+        "lookahead": 2,
+    }
+    declarations = Declarations(queues={"q": settings})
+    declaring = Worker("q", client=FakeClient(), declare=declarations)
+    declaring.default_handler(lambda task: task.max_attempts)
+    fake = FakeClient(declaring)
+    fake.declare(declarations)
+    fake.put_queue("q", settings)
+    assert fake.enqueue_and_wait("q", NewTask(1), int, timeout=1) == 3

@@ -1,11 +1,12 @@
 """sdks/test/python/outbox.spec.ts supplies the database, and checks which tasks reach Spool."""
 
 import asyncio
+import json
 import os
+import time
 from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import replace
-from datetime import timedelta
 from decimal import Decimal
 from functools import partial
 from pathlib import Path
@@ -144,15 +145,90 @@ def test_only_a_given_key_deduplicates() -> None:
             alchemy.enqueue(connection, QUEUE, repeated)
 
 
-def test_warns_once_of_a_window_that_the_relay_raises(caplog: pytest.LogCaptureFixture) -> None:
+def test_a_given_key_keeps_its_options_beside_the_identity_of_the_row() -> None:
     with engine.connect() as connection:
-        for window in [None, timedelta(days=30)]:
-            alchemy.enqueue(connection, "quiet", NewTask(1, dedup_key="k", dedup_window=window))
-        for short in [0, 1.5]:
-            alchemy.enqueue(connection, "loud", NewTask(1, dedup_key="k", dedup_window=short))
-        connection.rollback()
-    [message] = caplog.messages
-    assert "raises the dedup window of a task for the queue loud" in message
+        for window in [None, 1]:
+            alchemy.enqueue(connection, "kept", NewTask(1, dedup_key="k", dedup_window=window))
+        found = sa.select(alchemy.table.c.task).filter_by(queue="kept").order_by("id")
+        rows = [json.loads(text) for text in connection.scalars(found)]
+    assert len({row.pop("outboxKey") for row in rows}) == 2
+    assert rows == [
+        {"payload": 1, "dedupKey": "k"},
+        {"payload": 1, "dedupKey": "k", "dedupWindowMs": 1000},
+    ]
+
+
+def write_batch(writer: str, queue: str, tasks: list[NewTask]) -> None:
+    async def write() -> None:
+        shop = create_async_engine(ASYNC_URL, poolclass=sa.NullPool)
+        async with AsyncSession(shop) as session, session.begin():
+            await alchemy.enqueue_batch_async(session, queue, iter(tasks))
+
+    if writer == "async":
+        asyncio.run(write())
+    elif writer == "django":
+        with transaction.atomic():
+            DjangoOutbox().enqueue_batch(queue, iter(tasks))
+    else:
+        with engine.begin() as connection:
+            if writer == "dbapi":
+                Outbox().enqueue_batch(connection.connection, queue, iter(tasks))
+            else:
+                alchemy.enqueue_batch(connection, queue, iter(tasks))
+
+
+@pytest.mark.parametrize("writer", ["dbapi", "sqlalchemy", "async", "django"])
+def test_debounces_throttles_and_imports(writer: str, until) -> None:
+    """sdks/test/support/outbox-versions.ts checks the tasks."""
+
+    def is_sent() -> bool:
+        with engine.connect() as connection:
+            rows = sa.select(alchemy.table.c.id).filter_by(queue=writer).limit(1)
+            return connection.scalar(rows) is None
+
+    edit = partial(
+        NewTask,
+        thread_id=f"{writer}-edit",
+        dedup_key="edit",
+        dedup_mode="debounce",
+        delay=3600,
+        max_delay=600,
+    )
+    ping = partial(
+        NewTask, thread_id=f"{writer}-ping", dedup_key="ping", dedup_match="key", dedup_window=1
+    )
+    imported = [
+        NewTask("x" * 250_000 if i < 20 else "%s", type=str(i), thread_id=f"{writer}-import")
+        for i in range(1_100)
+    ]
+    with Client() as client:
+        client.put_queue(writer, {})
+    write_batch(writer, writer, [])
+    write_batch(writer, writer, [edit(1), edit(2), ping(1), ping(2)])
+    until(is_sent)
+    time.sleep(1.1)
+    write_batch(writer, writer, [edit(3), ping(3), *imported])
+
+
+def test_splits_a_batch_by_rows_and_bytes() -> None:
+    sizes = []
+    with engine.connect() as connection:
+        sa.event.listen(
+            connection,
+            "after_cursor_execute",
+            lambda _, cursor, *rest: sizes.append(cursor.rowcount),
+        )
+        alchemy.enqueue_batch(connection, QUEUE, [LOST] * 2_001)
+        alchemy.enqueue_batch(connection, QUEUE, [NewTask("x" * 250_000)] * 20)
+    assert sizes == [1_000, 1_000, 1, 17, 3]
+
+
+@pytest.mark.parametrize(("last", "error"), [(NewTask(float("nan")), ValueError), (1, TypeError)])
+def test_writes_nothing_of_a_batch_with_an_invalid_task(
+    last: NewTask, error: type[Exception]
+) -> None:
+    with engine.begin() as connection, pytest.raises(error, match=r"^tasks\[1500\]: "):
+        alchemy.enqueue_batch(connection, QUEUE, [*[LOST] * 1_500, last])
 
 
 def test_uses_the_given_codec() -> None:
@@ -174,7 +250,7 @@ def test_uses_the_given_codec() -> None:
         ("no good", LOST, "queue"),
         (QUEUE, NewTask(float("nan")), "(?i)nan|JSON"),
         (QUEUE, NewTask("x" * 2**21), "bytes"),
-        (QUEUE, NewTask(1, dedup_key="a", dedup_mode="replace"), "replace"),
+        (QUEUE, NewTask(1, dedup_key="a", dedup_mode="replace"), "needs a thread_id"),
     ],
 )
 def test_refuses_an_invalid_task(queue: str, invalid: NewTask, message: str) -> None:

@@ -149,6 +149,8 @@ def test_refuses_what_json_would_spoil():
         {"scheduled_at": NOON.replace(tzinfo=None)},
         {"delay": 0, "scheduled_at": NOON},
         {"dedup_mode": "replace"},
+        {"delay": 1, "max_delay": 1},
+        {"delay": 1, "max_delay": -1, "dedup_key": "k", "dedup_mode": "debounce"},
         {"dedup_window": math.nan},
         {"dedup_window": -math.inf},
         {"dedup_window": timedelta(days=31)},

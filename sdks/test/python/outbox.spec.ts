@@ -12,6 +12,7 @@ import { shopKinds, startShopServer } from '@spool/test-bed/support/shop-server.
 import { forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { buildTimeoutMs, run } from '../java/maven.js';
 import { setUpProcesses } from '../java/processes.js';
+import { expectNewestVersions } from '../support/outbox-versions.js';
 import { shown } from './guide.js';
 import { inVenv, pythonEnvironment, pythonRoot } from './venv.js';
 
@@ -87,24 +88,30 @@ describe.each(shopKinds.filter((kind, index) => index === 0 || kind === 'postgre
       await client().queues.put(queue, settings);
     };
 
-    it('relays exactly the committed tasks of each writer, in order', async () => {
-      await begin('written');
-      const outbox = new Outbox(database().driver);
-      await sql(outbox.tableDefinition);
-      const relay = startRelay();
-      await run(pythonRoot, [...pytest, 'tests/test_outbox.py'], variables());
-      await relay.until('an empty table', async () => (await outbox.status()).pending === 0);
+    it(
+      'relays exactly the committed tasks of each writer, in order',
+      async () => {
+        await begin('written');
+        const outbox = new Outbox(database().driver);
+        await sql(outbox.tableDefinition);
+        const relay = startRelay();
+        await run(pythonRoot, [...pytest, 'tests/test_outbox.py'], variables());
+        await relay.until('an empty table', async () => (await outbox.status()).pending === 0);
 
-      const text = String.raw`[9007199254740993,19.90,"%s :a ' \\ 🧵"]`;
-      const types = 'dbapi begin session async django twice once twice codec codec codec'.split(' ');
-      expect(
-        (await tasksOf('written')).map(({ type, threadId, payload }) => [
-          type,
-          threadId,
-          (payload as JsonText).text,
-        ]),
-      ).toEqual(types.map((type) => [type, 'Zoë 🧵', text]));
-    });
+        const text = String.raw`[9007199254740993,19.90,"%s :a ' \\ 🧵"]`;
+        const types = 'dbapi begin session async django twice once twice codec codec codec'.split(' ');
+        expect(
+          (await tasksOf('written')).map(({ type, threadId, payload }) => [
+            type,
+            threadId,
+            (payload as JsonText).text,
+          ]),
+        ).toEqual(types.map((type) => [type, 'Zoë 🧵', text]));
+        for (const writer of ['dbapi', 'sqlalchemy', 'async', 'django'])
+          await expectNewestVersions(client(), writer);
+      },
+      buildTimeoutMs,
+    );
 
     it('charges an order of the shop beyond a lease and during its stop', async () => {
       await begin('orders', { keepaliveTimeoutMs: 2_000 });

@@ -23,6 +23,7 @@ class TaskOptions(TypedDict, total=False):
     thread_id: str | None
     scheduled_at: datetime | None
     delay: Duration | None
+    max_delay: Duration | None
     expires_at: datetime | None
     ttl: Duration | None
     priority: int | None

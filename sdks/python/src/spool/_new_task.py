@@ -48,6 +48,8 @@ class NewTask:
         thread_id: Tasks with the same thread id run one at a time.
         scheduled_at: The earliest time at which the task may run.
         delay: How long after the enqueue the task becomes due.
+        max_delay: A debounced task is due at the latest this long after its first enqueue,
+            however often you repeat its key.
         expires_at: Spool starts no attempt at or after this time.
         ttl: The task expires this long after it is first due.
         priority: From 0 (most urgent) to 9. The default is 5.
@@ -72,6 +74,7 @@ class NewTask:
     thread_id: str | None = None
     scheduled_at: datetime | None = None
     delay: Duration | None = None
+    max_delay: Duration | None = None
     expires_at: datetime | None = None
     ttl: Duration | None = None
     priority: int | None = None
@@ -96,6 +99,8 @@ class NewTask:
             raise ValueError("A dedup_mode needs a dedup_key.")
         if self.dedup_mode == "debounce" and self.delay is None and self.scheduled_at is None:
             raise ValueError("A debounce needs delay or scheduled_at.")
+        if self.max_delay is not None and self.dedup_mode != "debounce":
+            raise ValueError('A max_delay needs dedup_mode="debounce".')
 
 
 def encode_task(task: NewTask, codec: Codec) -> dict[str, object]:
@@ -116,6 +121,7 @@ def _options(task: NewTask) -> dict[str, object]:
         threadId=option("thread_id", _checks.key),
         scheduledAt=option("scheduled_at", _checks.time),
         delayMs=option("delay", _checks.millis),
+        maxDelayMs=option("max_delay", _checks.millis),
         expiresAt=option("expires_at", _checks.time),
         ttlMs=option("ttl", partial(_checks.millis, least=0.001)),
         priority=option("priority", partial(_checks.integer, least=0, most=9)),

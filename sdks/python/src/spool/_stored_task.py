@@ -62,6 +62,11 @@ class TaskSummary(TaskFields):
         """The id of the task that the restart of this task has created."""
         return self._fields.find("restartedAs", str)
 
+    @property
+    def superseded_by(self) -> str | None:
+        """The id of the newer task with the same dedup key, for which Spool cancelled this one."""
+        return self._fields.find("supersededBy", str)
+
 
 class TaskDetail(TaskSummary, Generic[P_co]):
     """A whole task. The type argument is the class of its result."""

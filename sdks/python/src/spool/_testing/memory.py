@@ -116,6 +116,9 @@ class Memory:
             "leaseToken": task_id,
             "leaseExpiresAt": (now + timedelta(seconds=30)).isoformat(),
         }
+        if "maxDelayMs" in task:
+            latest = now + timedelta(seconds=task.seconds("maxDelayMs", 0))
+            task.members["scheduledAt"] = min(task.time("scheduledAt"), latest).isoformat()
         if ttl := timedelta(seconds=task.seconds("ttlMs", 0)):
             task.members["expiresAt"] = (task.time("scheduledAt") + ttl).isoformat()
         return task

@@ -1,19 +1,19 @@
 """The table and its rows, as docs/reference/outbox-table.md defines them."""
 
-import logging
 import re
 import time
 import uuid
-from dataclasses import replace
-from datetime import timedelta
-from functools import cache
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from spool import Codec, NewTask, _checks, _json
+from spool._definition import checked_queue
 from spool._new_task import encode_task
 
 DEFAULT_TABLE = "spool_outbox"
-_RELAY_WINDOW = timedelta(days=30)
+_INSERT_ROWS = 1_000
+# With its escapes, a statement stays below the 16 MiB that MariaDB accepts by default.
+_INSERT_BYTES = 4 * 1024 * 1024
 
 
 class _Dialect(NamedTuple):
@@ -70,25 +70,24 @@ class Row(NamedTuple):
     created_at_ms: int
 
 
-def insert_sql(table: str) -> str:
-    return f"INSERT INTO {check_table(table)} ({', '.join(Row._fields)}) VALUES (%s, %s, %s, %s)"
+def split_for_inserts(rows: Sequence[Row]) -> Iterator[Sequence[Row]]:
+    """Yield the rows of each statement."""
+    start = size = 0
+    for end, row in enumerate(rows, 1):
+        size += len(row.task.encode())
+        if end == len(rows) or end - start == _INSERT_ROWS or size >= _INSERT_BYTES:
+            yield rows[start:end]
+            start, size = end, 0
 
 
-def _is_short(window: float | timedelta) -> bool:
-    seconds = window.total_seconds() if isinstance(window, timedelta) else window
-    return seconds < _RELAY_WINDOW.total_seconds()
-
-
-@cache
-def _warn_of_raised_window(queue: str) -> None:
-    """Once for each queue. The relay raises the window, so a writer knows only the default."""
-    logging.getLogger("spool").warning(
-        "The outbox raises the dedup window of a task for the queue %s to that of the relay, "
-        "by default 30 days. A later task with the same key is dropped within that time, or "
-        "blocks its thread if it differs. Give each task a key of its own, or enqueue it "
-        "through the client.",
-        queue,
-    )
+def inserts(table: str, rows: Sequence[Row]) -> Iterator[tuple[str, tuple[str | int | None, ...]]]:
+    """Yield each statement with its values."""
+    for part in split_for_inserts(rows):
+        places = ", ".join(["(%s, %s, %s, %s)"] * len(part))
+        yield (
+            f"INSERT INTO {table} ({', '.join(Row._fields)}) VALUES {places}",
+            tuple(value for row in part for value in row),
+        )
 
 
 def _generate_key(now_ms: int) -> str:
@@ -102,15 +101,25 @@ def _generate_key(now_ms: int) -> str:
 
 def make_row(queue: str, task: NewTask, codec: Codec) -> Row:
     """Check the task now, because a row that is refused later holds back its thread."""
-    _checks.queue(queue)
-    _checks.instance("A task", task, NewTask)
-    if task.dedup_mode not in (None, "keep"):
-        raise ValueError("An outbox cannot replace or debounce, because it may send a task twice.")
-    own_window = None if task.dedup_key is None else task.dedup_window
+    checked_queue(queue, _checks.instance("A task", task, NewTask))
+    if task.dedup_mode not in (None, "keep") and task.thread_id is None:
+        raise ValueError(
+            "In an outbox, a task that replaces or debounces needs a thread_id, "
+            "because only a thread keeps rows in order."
+        )
     now_ms = time.time_ns() // 1_000_000
-    if task.dedup_key is None:
-        task = replace(task, dedup_key=_generate_key(now_ms))
-    text = _json.write(encode_task(task, codec))
-    if own_window is not None and _is_short(own_window):
-        _warn_of_raised_window(queue)
-    return Row(queue, task.thread_id, text, now_ms)
+    # The relay adds the window for which Spool remembers the row.
+    identity = {"dedupKey" if task.dedup_key is None else "outboxKey": _generate_key(now_ms)}
+    return Row(queue, task.thread_id, _json.write(encode_task(task, codec) | identity), now_ms)
+
+
+def make_rows(queue: str, tasks: Iterable[NewTask], codec: Codec) -> list[Row]:
+    _checks.queue(queue)
+    rows = []
+    for index, task in enumerate(tasks):
+        try:
+            rows.append(make_row(queue, task, codec))
+        except (TypeError, ValueError) as error:
+            kind = TypeError if isinstance(error, TypeError) else ValueError
+            raise kind(f"tasks[{index}]: {error}") from error
+    return rows

@@ -1,6 +1,6 @@
 """The outbox for Django. It needs no entry in INSTALLED_APPS."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from django.apps import apps
 from django.db import DEFAULT_DB_ALIAS, connections, router, transaction
@@ -9,9 +9,17 @@ from django.db.migrations.operations.base import Operation
 from django.db.migrations.state import ProjectState
 
 from spool import Codec, JsonCodec, NewTask
-from spool._definition import DefinedTask, checked_queue, defined_queue
+from spool._definition import DefinedTask, defined_queue
 from spool.outbox._rows import OutboxRows
-from spool.outbox._table import DEFAULT_TABLE, check_table, create_table_sql, insert_sql, make_row
+from spool.outbox._table import (
+    DEFAULT_TABLE,
+    Row,
+    check_table,
+    create_table_sql,
+    inserts,
+    make_row,
+    make_rows,
+)
 from spool.outbox._transaction import NoTransactionError
 
 __all__ = ["CreateOutboxTable", "DjangoOutbox"]
@@ -28,13 +36,18 @@ class DjangoOutbox:
         codec: Codec | None = None,
     ) -> None:
         self._using = using
-        self._table = table
-        self._insert = insert_sql(table)
+        self._table = check_table(table)
         self._codec = codec or JsonCodec()
 
     def enqueue(self, queue: str, task: NewTask) -> None:
         """Check the task, and insert it in the current `atomic` block."""
-        row = make_row(checked_queue(queue, task), task, self._codec)
+        self._write([make_row(queue, task, self._codec)])
+
+    def enqueue_batch(self, queue: str, tasks: Iterable[NewTask]) -> None:
+        """Check all tasks, and insert them in their order, with up to 1,000 in a statement."""
+        self._write(make_rows(queue, tasks, self._codec))
+
+    def _write(self, rows: Sequence[Row]) -> None:
         if transaction.get_autocommit(self._using) or self._is_only_in_test_case():
             raise NoTransactionError(
                 f"Call the outbox inside transaction.atomic(using={self._using!r}), "
@@ -45,7 +58,8 @@ class DjangoOutbox:
             transaction.atomic(self._using, savepoint=False),
             connections[self._using].cursor() as cursor,
         ):
-            cursor.execute(self._insert, tuple(row))
+            for statement, values in inserts(self._table, rows):
+                cursor.execute(statement, values)
 
     def enqueue_defined(self, task: DefinedTask) -> None:
         """Call `enqueue` with the queue of the task's definition."""

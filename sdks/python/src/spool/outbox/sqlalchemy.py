@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, TypeVar
 
@@ -11,9 +11,16 @@ from sqlalchemy.dialects.mysql import MEDIUMTEXT
 from sqlalchemy.orm import Session, scoped_session
 
 from spool import Codec, JsonCodec, NewTask
-from spool._definition import DefinedTask, checked_queue, defined_queue
+from spool._definition import DefinedTask, defined_queue
 from spool.outbox._rows import OutboxRows
-from spool.outbox._table import DEFAULT_TABLE, check_table, make_row
+from spool.outbox._table import (
+    DEFAULT_TABLE,
+    Row,
+    check_table,
+    make_row,
+    make_rows,
+    split_for_inserts,
+)
 from spool.outbox._transaction import require_transaction
 
 if TYPE_CHECKING:
@@ -61,34 +68,51 @@ class SQLAlchemyOutbox:
         self, session: Session | scoped_session[_S] | sa.Connection, queue: str, task: NewTask
     ) -> None:
         """Check the task, and insert it in the current transaction. The caller commits."""
-        if not isinstance(session, Session | scoped_session | sa.Connection):
-            raise TypeError(
-                f"enqueue needs a Session or a Connection, not {type(session).__name__}. "
-                "For the async ones, await enqueue_async."
-            )
-        row = make_row(checked_queue(queue, task), task, self._codec)
-        # The binary column of MySQL would refuse a str.
-        values = row._asdict() | {"thread_id": sa.literal(row.thread_id, sa.Text)}
+        _require_sync(session, "enqueue")
+        self._write(session, [make_row(queue, task, self._codec)])
+
+    def enqueue_batch(
+        self,
+        session: Session | scoped_session[_S] | sa.Connection,
+        queue: str,
+        tasks: Iterable[NewTask],
+    ) -> None:
+        """Check all tasks, and insert them in their order, with up to 1,000 in a statement."""
+        _require_sync(session, "enqueue_batch")
+        self._write(session, make_rows(queue, tasks, self._codec))
+
+    def _write(
+        self, session: Session | scoped_session[_S] | sa.Connection, rows: Sequence[Row]
+    ) -> None:
         # Returning the id would need the privilege SELECT.
-        insert = self.table.insert().values(values).inline()
+        insert = self.table.insert().inline()
         connection = (
             session
             if isinstance(session, sa.Connection)
             else session.connection(bind_arguments={"clause": insert})
         )
         require_transaction(connection.connection.dbapi_connection)
-        session.execute(insert)
+        for part in split_for_inserts(rows):
+            # The binary column of MySQL would refuse a str.
+            values = [
+                row._asdict() | {"thread_id": sa.literal(row.thread_id, sa.Text)} for row in part
+            ]
+            # SQLAlchemy caches the compiled statement only if the values are not a list.
+            session.execute(insert.values(values if len(values) > 1 else values[0]))
 
     async def enqueue_async(
         self, session: AsyncSession | AsyncConnection, queue: str, task: NewTask
     ) -> None:
         """Do the same as `enqueue`, on an async session or connection."""
-        if not hasattr(session, "run_sync"):
-            raise TypeError(
-                "enqueue_async needs an AsyncSession or an AsyncConnection, "
-                f"not {type(session).__name__}."
-            )
+        _require_async(session, "enqueue_async")
         await session.run_sync(self.enqueue, queue, task)
+
+    async def enqueue_batch_async(
+        self, session: AsyncSession | AsyncConnection, queue: str, tasks: Iterable[NewTask]
+    ) -> None:
+        """Do the same as `enqueue_batch`, on an async session or connection."""
+        _require_async(session, "enqueue_batch_async")
+        await session.run_sync(self.enqueue_batch, queue, tasks)
 
     def enqueue_defined(
         self, session: Session | scoped_session[_S] | sa.Connection, task: DefinedTask
@@ -119,3 +143,18 @@ class SQLAlchemyOutbox:
                 return list(result) if result.returns_rows else []
 
         return OutboxRows(self.table.fullname, execute)
+
+
+def _require_sync(session: object, method: str) -> None:
+    if not isinstance(session, Session | scoped_session | sa.Connection):
+        raise TypeError(
+            f"{method} needs a Session or a Connection, not {type(session).__name__}. "
+            f"For the async ones, await {method}_async."
+        )
+
+
+def _require_async(session: object, method: str) -> None:
+    if not hasattr(session, "run_sync"):
+        raise TypeError(
+            f"{method} needs an AsyncSession or an AsyncConnection, not {type(session).__name__}."
+        )

@@ -33,6 +33,9 @@ final class FakeTasks implements MemoryOutbox {
         task.findString("scheduledAt")
             .map(Instant::parse)
             .orElse(now.plusMillis(task.number("delayMs", 0)));
+    if (task.has("maxDelayMs")) {
+      due = Collections.min(List.of(due, now.plusMillis(task.number("maxDelayMs", 0))));
+    }
     if (task.has("ttlMs")) {
       task.put("expiresAt", due.plusMillis(task.number("ttlMs", 0)).toString());
     }

@@ -67,6 +67,14 @@ public final class NewTask {
         .with("scheduledAt", null);
   }
 
+  /**
+   * A debounced task is due at the latest this long after its first enqueue, however often you
+   * repeat its key. There is no default.
+   */
+  public NewTask withMaxDelay(Duration maxDelay) {
+    return with("maxDelayMs", Checks.range("maxDelay", maxDelay, Duration.ZERO, Checks.MAX_DELAY));
+  }
+
   /** Spool starts no attempt at or after this time. Replaces a time to live. */
   public NewTask withExpiresAt(Instant time) {
     return with("expiresAt", Checks.time("expiresAt", time)).with("ttlMs", null);
@@ -186,6 +194,10 @@ public final class NewTask {
     return options.find("delayMs", Duration.class);
   }
 
+  public Optional<Duration> maxDelay() {
+    return options.find("maxDelayMs", Duration.class);
+  }
+
   public Optional<Duration> ttl() {
     return options.find("ttlMs", Duration.class);
   }
@@ -251,6 +263,9 @@ public final class NewTask {
     Checks.require(
         dedupMode() != DedupMode.DEBOUNCE || options.has("delayMs") || options.has("scheduledAt"),
         "A debounce needs a delay.");
+    Checks.require(
+        dedupMode() == DedupMode.DEBOUNCE || !options.has("maxDelayMs"),
+        "A maxDelay needs the dedupMode DEBOUNCE.");
     return options
         .copy()
         .put("queue", null)

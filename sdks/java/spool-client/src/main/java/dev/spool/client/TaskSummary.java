@@ -40,6 +40,11 @@ public class TaskSummary extends TaskFields {
     return fields.findString("resultError");
   }
 
+  /** The id of the newer task with the same dedup key, for which Spool has cancelled this one. */
+  public Optional<String> supersededBy() {
+    return fields.findString("supersededBy");
+  }
+
   @SuppressWarnings("unchecked") // Class.cast would refuse long.class.
   <V> Optional<V> decode(String json, Class<V> type) {
     return json.equals("null")

@@ -27,6 +27,31 @@ class FakeSpoolTest {
   }
 
   @Test
+  void capsTheDelayOfADebouncedTask() {
+    var task = NewTask.of(1).withDelay(Duration.ofHours(1)).withMaxDelay(Duration.ofMinutes(1));
+    assertThatThrownBy(() -> spool.enqueue("a", task)).hasMessageContaining("maxDelay needs");
+
+    spool.enqueue("a", task.withDedupKey("k").withDedupMode(NewTask.DedupMode.DEBOUNCE));
+    var stored = spool.enqueued("a", Long.class).get(0);
+    assertThat(Duration.between(stored.enqueuedAt(), stored.scheduledAt())).hasMinutes(1);
+  }
+
+  @Test
+  void acceptsSettingsThatHaveNoEffectInIt() {
+    var settings =
+        new QueueSettings()
+            .withMaxAttempts(3)
+            .withBreakerErrorTypes(List.of("ConnectException"))
+            .withLimitsMaxLive(1)
+            .withLookahead(2);
+    spool.putQueue("a", settings);
+    spool.declare(new Declarations().withQueue("a", settings));
+
+    spool.enqueue("a", NewTask.of(1));
+    assertThat(spool.enqueued("a", Long.class).get(0).maxAttempts()).isEqualTo(3);
+  }
+
+  @Test
   void keepsTheErrorOfATaskIfTheLogIsBroken() {
     var declined = new NonRetryableException("Declined.");
     Handler<Long> handler =

@@ -82,6 +82,8 @@ class OpenApiIT extends WithSpool {
   void aNewTaskHasAGetterForEveryOption() {
     assertThat(membersOf(schemaOf("/v1/queues/{queue}/tasks", "/post/requestBody")).keySet())
         .contains("ttlMs")
+        // Only an outbox sets these fields.
+        .filteredOn(name -> !name.startsWith("outbox"))
         .map(name -> name.equals("awaited") ? "isAwaited" : name.replaceAll("Ms$", ""))
         .isSubsetOf(methodsOf(NewTask.class));
   }

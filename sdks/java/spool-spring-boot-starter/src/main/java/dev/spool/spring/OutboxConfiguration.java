@@ -60,17 +60,7 @@ class OutboxConfiguration {
         client.hasServer()
             ? tableOutbox(transaction)
             : new TablelessOutbox(client, outbox, hasDatabase ? transaction : null);
-    return (queue, task) ->
-        observer.around(
-            queue,
-            trace -> {
-              rows.enqueue(
-                  queue,
-                  trace == null || task.traceparent().isPresent()
-                      ? task
-                      : task.withTraceparent(trace));
-              return task;
-            });
+    return new ObservedOutbox(rows, observer);
   }
 
   long unsentRows() throws SQLException {
@@ -81,12 +71,7 @@ class OutboxConfiguration {
     if (settings.createTable()) {
       outbox.createTable();
     }
-    return (queue, task) ->
-        transaction.execute(
-            connection -> {
-              outbox.enqueue(connection, queue, task);
-              return null;
-            });
+    return new TableOutbox(outbox, transaction);
   }
 
   @Bean

@@ -1,6 +1,7 @@
 package dev.spool.spring;
 
 import dev.spool.client.NewTask;
+import java.util.List;
 
 /** Enqueues tasks in the current transaction. The bean needs {@code spool.outbox.enabled=true}. */
 @FunctionalInterface
@@ -30,5 +31,14 @@ public interface SpoolOutbox {
   /** Writes a task of a {@link dev.spool.client.TaskDefinition}. */
   default void enqueue(NewTask task) {
     enqueue(task.queue(), task);
+  }
+
+  /**
+   * Writes any number of tasks in their order, by the rules of {@link #enqueue(String, NewTask)}.
+   * The starter's bean checks all tasks before it writes any, and uses one statement for up to
+   * 1,000 of them.
+   */
+  default void enqueueBatch(String queue, List<NewTask> tasks) {
+    tasks.forEach(task -> enqueue(queue, task));
   }
 }

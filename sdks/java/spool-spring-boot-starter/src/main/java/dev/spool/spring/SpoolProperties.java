@@ -74,7 +74,7 @@ record SpoolProperties(
    * @param createTable Whether to create a missing table at the start. Leave it off if a migration
    *     creates the table.
    * @param dataSource Name of the DataSource bean. By default, the primary one.
-   * @param dedupWindow Time for which Spool keeps the key of each task, from 1 minute to 30 days.
+   * @param dedupWindow Time for which Spool remembers each row, from 1 minute to 30 days.
    */
   record OutboxSettings(
       boolean enabled,

@@ -4,6 +4,7 @@ import dev.spool.client.MemoryOutbox;
 import dev.spool.client.NewTask;
 import dev.spool.client.SpoolClient;
 import dev.spool.client.outbox.Outbox;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,15 @@ record TablelessOutbox(SpoolClient client, Outbox checks, @Nullable CurrentTrans
     } else {
       transaction.enlist(write);
     }
+  }
+
+  @Override
+  public void enqueueBatch(String queue, List<NewTask> tasks) {
+    // A mock cannot check a task.
+    if (client.memoryOutbox().isPresent()) {
+      checks.batchToJson(queue, tasks);
+    }
+    tasks.forEach(task -> enqueue(queue, task));
   }
 
   private MemoryOutbox.Row rowForMock(String queue, NewTask task) {

@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The writer and the relay for sdks/test. The pool has the defaults that suit a relay least. */
 final class RelayProgram {
@@ -16,7 +17,8 @@ final class RelayProgram {
 
   public static void main(String[] arguments) throws Exception {
     boolean hasTenant = List.of(arguments).contains("--tenant");
-    List<String> queues = hasTenant ? List.of() : List.of(arguments);
+    List<String> queues = Stream.of(arguments).filter(word -> !word.startsWith("--")).toList();
+    boolean hasShortWindow = List.of(arguments).contains("--short-window");
     var pool = new HikariDataSource();
     pool.setJdbcUrl(System.getenv("JDBC_URL"));
     pool.setMaximumPoolSize(1);
@@ -28,7 +30,8 @@ final class RelayProgram {
             .apiKey(System.getenv("SPOOL_API_KEY"))
             .codec(new Jackson2Codec())
             .build();
-    var outbox = new Outbox(client, pool);
+    var standard = new Outbox(client, pool);
+    var outbox = hasShortWindow ? standard.withDedupWindow(Duration.ofMinutes(1)) : standard;
     outbox.createTable();
     for (String queue : queues) {
       try (var connection = pool.getConnection()) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.spool.client.FakeSpool;
 import dev.spool.client.NewTask;
 import dev.spool.client.TaskView;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
@@ -77,7 +78,9 @@ class SpoolOutboxTest {
                   outer -> {
                     outbox.enqueue("undone", TASK);
                     transaction.executeWithoutResult(inner -> outbox.enqueue("kept", TASK));
-                    outbox.enqueue("undone", TASK);
+                    outbox.enqueueBatch("undone", List.of(TASK, TASK));
+                    transaction.executeWithoutResult(
+                        inner -> outbox.enqueueBatch("batch", List.of(TASK, TASK)));
                     outer.setRollbackOnly();
                   });
               assertRefused(outbox, "@Transactional");
@@ -96,7 +99,7 @@ class SpoolOutboxTest {
               transaction.executeWithoutResult(status -> assertRefused(outbox, "read-only"));
 
               assertThat(jdbc.queryForList("SELECT queue FROM spool_outbox", String.class))
-                  .containsExactly("kept", "before", "another");
+                  .containsExactly("kept", "batch", "batch", "before", "another");
             });
   }
 
@@ -153,6 +156,11 @@ class SpoolOutboxTest {
               transaction.executeWithoutResult(
                   status -> {
                     outbox.enqueue("q", TASK);
+                    outbox.enqueueBatch("q", List.of(NewTask.of(3), NewTask.of(4)));
+                    var invalid = List.of(TASK, TASK.withDedupMode(NewTask.DedupMode.REPLACE));
+                    assertThatIllegalArgumentException()
+                        .isThrownBy(() -> outbox.enqueueBatch("q", invalid))
+                        .withMessageStartingWith("tasks[1]: ");
                     assertThatIllegalArgumentException()
                         .isThrownBy(() -> outbox.enqueue("a b", TASK));
                     assertThatIllegalArgumentException()
@@ -170,7 +178,7 @@ class SpoolOutboxTest {
               assertThat(context.getBeanProvider(RelayLifecycle.class).getIfAvailable()).isNull();
               assertThat(context.getBean(FakeSpool.class).enqueued("q", Integer.class))
                   .map(TaskView::payload)
-                  .containsExactly(1);
+                  .containsExactly(1, 3, 4);
             });
   }
 

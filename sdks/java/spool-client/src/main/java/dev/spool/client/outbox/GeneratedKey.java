@@ -2,11 +2,8 @@ package dev.spool.client.outbox;
 
 import java.util.UUID;
 
-/** The dedup key of a task that has none of its own. */
+/** The identity of a row: its outboxKey, or the dedupKey of a task that has none of its own. */
 final class GeneratedKey {
-  /** Such a key is never used again, so its window does not matter. */
-  static final String PREFIX = "outbox-";
-
   private GeneratedKey() {}
 
   /**
@@ -16,6 +13,6 @@ final class GeneratedKey {
   static String at(long nowMs) {
     UUID random = UUID.randomUUID();
     long high = (nowMs << 16) | 0x7000 | (random.getMostSignificantBits() & 0xfff);
-    return PREFIX + new UUID(high, random.getLeastSignificantBits());
+    return "outbox-" + new UUID(high, random.getLeastSignificantBits());
   }
 }

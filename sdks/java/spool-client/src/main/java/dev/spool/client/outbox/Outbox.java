@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import javax.sql.DataSource;
@@ -67,8 +68,8 @@ public final class Outbox {
   }
 
   /**
-   * Returns an outbox whose keys Spool keeps for this long: one minute to 30 days, the default. A
-   * relay that crashes must be back within that time, or it can enqueue its last batch twice.
+   * Returns an outbox whose rows Spool remembers for this long: one minute to 30 days, the default.
+   * A relay that crashes must be back within that time, or it can enqueue its last batch twice.
    */
   public Outbox withDedupWindow(Duration window) {
     if (window.equals(ChronoUnit.FOREVER.getDuration())) {
@@ -87,19 +88,15 @@ public final class Outbox {
   }
 
   /**
-   * Writes a task in the connection's transaction. A task without a dedup key gets a unique one. A
-   * dedup window below that of the outbox is raised to it, with a warning in the log.
+   * Writes a task in the connection's transaction. Its dedup key, mode and window mean the same as
+   * in a direct enqueue. A task that replaces or debounces needs a thread id.
    *
    * @throws IllegalArgumentException if the task is invalid
    * @throws IllegalStateException if the connection is in auto-commit mode
    */
   public void enqueue(Connection transaction, String queue, NewTask task) throws SQLException {
-    if (transaction.getAutoCommit()) {
-      throw new IllegalStateException(
-          "An outbox needs a transaction, but the connection is in auto-commit mode.");
-    }
-    String json = toJson(queue, task);
-    table.insert(transaction, queue, TaskText.parse(json).orElseThrow().string("threadId"), json);
+    requireTransaction(transaction);
+    table.insert(transaction, queue, List.of(rowOf(task, toJson(queue, task))));
   }
 
   /** Writes a task of a {@link dev.spool.client.TaskDefinition}. */
@@ -108,23 +105,80 @@ public final class Outbox {
   }
 
   /**
+   * Writes any number of tasks in their order, with one statement for up to 1,000 of them.
+   *
+   * @throws IllegalArgumentException if a task is invalid. Nothing is written then.
+   * @throws IllegalStateException if the connection is in auto-commit mode
+   */
+  public void enqueueBatch(Connection transaction, String queue, List<NewTask> tasks)
+      throws SQLException {
+    requireTransaction(transaction);
+    var texts = batchToJson(queue, tasks).iterator();
+    var rows = new ArrayList<OutboxTable.NewRow>();
+    for (NewTask task : tasks) {
+      rows.add(rowOf(task, texts.next()));
+    }
+    table.insert(transaction, queue, rows);
+  }
+
+  /**
    * Returns the text that {@link #enqueue} writes into the column {@code task}.
    *
    * @throws IllegalArgumentException if the task is invalid
    */
   public String toJson(String queue, NewTask task) {
+    String key = GeneratedKey.at(System.currentTimeMillis());
     if (task.dedupMode() != NewTask.DedupMode.KEEP) {
+      requireKeyAndThread(task);
+    }
+    if (task.dedupKey().isEmpty()) {
+      Duration window =
+          task.dedupWindow().filter(own -> own.compareTo(dedupWindow) > 0).orElse(dedupWindow);
+      return client.toJson(queue, task.withDedupKey(key).withDedupWindow(window));
+    }
+    TaskText text = TaskText.parse(client.toJson(queue, task)).orElseThrow();
+    text.put("outboxKey", key);
+    text.raise("outboxWindowMs", dedupWindow.toMillis());
+    return text.toJson();
+  }
+
+  /**
+   * Returns the texts that {@link #enqueueBatch} writes, one for each row.
+   *
+   * @throws IllegalArgumentException with the index of the first invalid task
+   */
+  public List<String> batchToJson(String queue, List<NewTask> tasks) {
+    var texts = new ArrayList<String>();
+    for (NewTask task : tasks) {
+      try {
+        texts.add(toJson(queue, task));
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException("tasks[" + texts.size() + "]: " + e.getMessage(), e);
+      }
+    }
+    return texts;
+  }
+
+  private static void requireKeyAndThread(NewTask task) {
+    if (task.dedupKey().isEmpty()) {
+      throw new IllegalArgumentException("A dedupMode needs a dedupKey.");
+    }
+    if (task.threadId().isEmpty()) {
       throw new IllegalArgumentException(
-          "An outbox cannot replace or debounce, because it may send a task twice.");
+          "In an outbox, a task that replaces or debounces needs a threadId, because only a thread"
+              + " keeps rows in order.");
     }
-    String key = task.dedupKey().orElseGet(() -> GeneratedKey.at(System.currentTimeMillis()));
-    Duration window =
-        task.dedupWindow().filter(own -> own.compareTo(dedupWindow) > 0).orElse(dedupWindow);
-    String json = client.toJson(queue, task.withDedupKey(key).withDedupWindow(window));
-    if (task.dedupKey().isPresent() && !task.dedupWindow().orElse(window).equals(window)) {
-      table.warnings().raisedWindow(queue, window);
+  }
+
+  private static void requireTransaction(Connection connection) throws SQLException {
+    if (connection.getAutoCommit()) {
+      throw new IllegalStateException(
+          "An outbox needs a transaction, but the connection is in auto-commit mode.");
     }
-    return json;
+  }
+
+  private static OutboxTable.NewRow rowOf(NewTask task, String json) {
+    return new OutboxTable.NewRow(task.threadId().orElse(null), json);
   }
 
   /** Counts the rows of the table. */

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +21,12 @@ record OutboxTable(DataSource dataSource, String name, Warnings warnings) {
   static final int LISTED_THREADS = 10;
   private static final int REFUSAL_CHARACTERS = 1_000;
   private static final int NETWORK_TIMEOUT_MS = 60_000;
+  private static final int INSERT_ROWS = 1_000;
+
+  /** With its escapes, a statement stays below the 16 MiB that MariaDB accepts by default. */
+  private static final int INSERT_BYTES = 4 * 1024 * 1024;
+
+  record NewRow(@Nullable String threadId, String task) {}
 
   private interface Work<T> {
     T run(Connection connection) throws SQLException;
@@ -54,16 +61,34 @@ record OutboxTable(DataSource dataSource, String name, Warnings warnings) {
     }
   }
 
-  void insert(Connection transaction, String queue, @Nullable String threadId, String task)
+  void insert(Connection transaction, String queue, List<NewRow> rows) throws SQLException {
+    int start = 0;
+    int bytes = 0;
+    for (int end = 1; end <= rows.size(); end++) {
+      bytes += rows.get(end - 1).task().getBytes(UTF_8).length;
+      if (end == rows.size() || end - start == INSERT_ROWS || bytes >= INSERT_BYTES) {
+        insertAtOnce(transaction, queue, rows.subList(start, end));
+        start = end;
+        bytes = 0;
+      }
+    }
+  }
+
+  private void insertAtOnce(Connection transaction, String queue, List<NewRow> rows)
       throws SQLException {
     warnings.checkWritten(transaction);
     String sql =
-        "INSERT INTO " + name + " (queue, thread_id, task, created_at_ms) VALUES (?, ?, ?, ?)";
+        "INSERT INTO %s (queue, thread_id, task, created_at_ms) VALUES %s"
+            .formatted(name, String.join(", ", Collections.nCopies(rows.size(), "(?, ?, ?, ?)")));
+    long nowMs = System.currentTimeMillis();
     try (var statement = transaction.prepareStatement(sql)) {
-      statement.setString(1, queue);
-      statement.setString(2, threadId);
-      statement.setString(3, task);
-      statement.setLong(4, System.currentTimeMillis());
+      int index = 0;
+      for (NewRow row : rows) {
+        statement.setString(++index, queue);
+        statement.setString(++index, row.threadId());
+        statement.setString(++index, row.task());
+        statement.setLong(++index, nowMs);
+      }
       statement.executeUpdate();
     }
   }

@@ -5,7 +5,6 @@ import dev.spool.client.outbox.StoredRow.Malformed;
 import dev.spool.client.outbox.StoredRow.Valid;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -88,9 +87,6 @@ final class PageRelay {
       } else if (checked instanceof Valid valid
           && (row.threadHex() == null || !held.contains(row.threadHex()))) {
         rows.add(valid);
-        if (valid.hasRaisedWindow()) {
-          table.warnings().raisedWindow(valid.queue(), Duration.ofMillis(dedupWindowMs));
-        }
       }
     }
     return rows;

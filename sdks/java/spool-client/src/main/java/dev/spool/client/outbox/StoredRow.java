@@ -21,9 +21,7 @@ final class StoredRow {
   sealed interface Checked {}
 
   /** A task in a form that is safe to send twice. */
-  record Valid(
-      long id, String queue, @Nullable String threadId, String json, boolean hasRaisedWindow)
-      implements Checked {}
+  record Valid(long id, String queue, @Nullable String threadId, String json) implements Checked {}
 
   /** The refusal quotes no payload, because it is logged. The row may hold back a second thread. */
   record Malformed(String refusal, @Nullable String otherThreadHex) implements Checked {
@@ -74,11 +72,8 @@ final class StoredRow {
     if (thread != null && !task.has("threadId")) {
       task.put("threadId", new String(thread, UTF_8));
     }
-    boolean hasOwnWindow =
-        task.has("dedupWindowMs")
-            && !String.valueOf(task.string("dedupKey")).startsWith(GeneratedKey.PREFIX);
-    boolean isRaised = task.raise("dedupWindowMs", dedupWindowMs);
-    return new Valid(id, queue, task.string("threadId"), task.toJson(), hasOwnWindow && isRaised);
+    task.raise(task.has("outboxKey") ? "outboxWindowMs" : "dedupWindowMs", dedupWindowMs);
+    return new Valid(id, queue, task.string("threadId"), task.toJson());
   }
 
   private Optional<Malformed> checkThread(TaskText task) {
@@ -112,15 +107,40 @@ final class StoredRow {
     if (task.flaw() != null) {
       return Optional.of("invalid_task: " + task.flaw());
     }
-    String key = task.string("dedupKey");
-    if (key == null || key.isEmpty()) {
-      return Optional.of(
-          "missing_dedup_key: The task needs a string as its \"dedupKey\", such as a UUID.");
+    return checkKey(task).or(() -> checkMode(task)).or(this::checkQueue);
+  }
+
+  private static Optional<String> checkKey(TaskText task) {
+    boolean hasOutboxKey = task.has("outboxKey");
+    String key = task.string(hasOutboxKey ? "outboxKey" : "dedupKey");
+    if (key != null && !key.isEmpty()) {
+      return Optional.empty();
     }
-    if (task.has("dedupMode") && !Objects.equals(task.string("dedupMode"), "keep")) {
-      return Optional.of(
-          "invalid_dedup_mode: A relay may send a task twice, so only \"keep\" is allowed.");
+    return Optional.of(
+        hasOutboxKey
+            ? "invalid_task: \"outboxKey\" must be a string that is not empty, such as a UUID."
+            : "missing_dedup_key: The task needs a string as its \"outboxKey\" or \"dedupKey\","
+                + " such as a UUID.");
+  }
+
+  private Optional<String> checkMode(TaskText task) {
+    if (!task.has("dedupMode") || Objects.equals(task.string("dedupMode"), "keep")) {
+      return Optional.empty();
     }
+    if (!task.has("outboxKey")) {
+      return Optional.of(
+          "invalid_dedup_mode: A relay may send a row twice, so a mode other than \"keep\" needs an"
+              + " \"outboxKey\".");
+    }
+    if (thread == null) {
+      return Optional.of(
+          "invalid_dedup_mode: Only a thread keeps rows in order, so a mode other than \"keep\""
+              + " needs a thread_id.");
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> checkQueue() {
     if (!QUEUE.matcher(queue).matches()) {
       return Optional.of(
           "invalid_queue: A name has 1 to 100 characters of [A-Za-z0-9._-], and is not . or ..");

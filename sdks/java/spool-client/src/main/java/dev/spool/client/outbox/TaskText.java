@@ -110,14 +110,12 @@ final class TaskText {
     fields.put(name, new Value(quote(value), value));
   }
 
-  /** Sets a field that is absent or a lower number, and returns whether it did. */
-  boolean raise(String name, long minimum) {
+  /** Sets a field that is absent or a lower number. */
+  void raise(String name, long minimum) {
     String json = has(name) ? fields.get(name).json() : "0";
     if (NUMBER.matcher(json).matches() && Double.parseDouble(json) < minimum) {
       fields.put(name, new Value(Long.toString(minimum), null));
-      return true;
     }
-    return false;
   }
 
   String toJson() {

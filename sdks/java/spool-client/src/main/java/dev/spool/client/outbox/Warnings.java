@@ -3,7 +3,6 @@ package dev.spool.client.outbox;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -22,14 +21,6 @@ final class Warnings {
       return new Database(
           parameters < 0 ? url : url.substring(0, parameters), connection.getCatalog());
     }
-  }
-
-  void raisedWindow(String queue, Duration window) {
-    warn(
-        ("The outbox raises the dedup window of a task for the queue %s to %d ms. A later task"
-                + " with the same key is dropped within that time, or blocks its thread if it"
-                + " differs. Give each task a key of its own, or enqueue it through the client.")
-            .formatted(queue, window.toMillis()));
   }
 
   void noteRelayed(Connection connection) throws SQLException {

@@ -1,14 +1,21 @@
 package dev.spool.client.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.spool.client.FakeSpool;
 import dev.spool.client.Jackson2Codec;
 import dev.spool.client.NewTask;
+import dev.spool.client.NewTask.DedupMode;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -18,29 +25,79 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 class OutboxTest {
-  @Test
-  void warnsOnceForEachQueueWhenItRaisesTheWindowOfAGivenKey() {
-    var unused =
-        (DataSource)
-            Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (a, b, c) -> null);
-    var outbox =
-        new Outbox(new FakeSpool(new Jackson2Codec()), unused)
-            .withDedupWindow(Duration.ofMinutes(1));
-    var task = NewTask.of(1).withDedupKey("k");
-    var warnings = new ArrayList<String>();
-    var logger = Logger.getLogger(Outbox.class.getName());
-    logger.setFilter(line -> !warnings.add(line.getMessage()));
-    try {
-      outbox.toJson("quiet", task);
-      outbox.toJson("quiet", task.withDedupWindow(Duration.ofMinutes(1)));
-      outbox.toJson("loud", task.withDedupWindow(Duration.ZERO));
-      outbox.toJson("loud", task.withDedupWindow(Duration.ofSeconds(59)));
-    } finally {
-      logger.setFilter(null);
-    }
+  private final Outbox outbox =
+      new Outbox(new FakeSpool(new Jackson2Codec()), proxyOf(DataSource.class, (a, b, c) -> null))
+          .withDedupWindow(Duration.ofMinutes(1));
+  private final List<Integer> rowsPerInsert = new ArrayList<>();
+  private final Connection transaction =
+      proxyOf(
+          Connection.class,
+          (connection, method, arguments) -> {
+            if (method.getName().equals("getAutoCommit")) {
+              return false;
+            }
+            rowsPerInsert.add(
+                (int) ((String) arguments[0]).chars().filter(c -> c == '?').count() / 4);
+            return proxyOf(
+                PreparedStatement.class,
+                (a, call, c) -> call.getReturnType() == int.class ? 0 : null);
+          });
 
-    assertThat(warnings).singleElement().asString().contains("queue loud to 60000 ms");
+  private static <T> T proxyOf(Class<T> type, InvocationHandler handler) {
+    return type.cast(
+        Proxy.newProxyInstance(OutboxTest.class.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  private String rowOf(NewTask task) {
+    return outbox
+        .toJson("q", task)
+        .replaceAll("outbox-[0-9a-f-]{36}", "generated")
+        .replace('"', '\'');
+  }
+
+  @Test
+  void givesARowItsOwnIdentityAndKeepsTheDedupOptions() {
+    var task = NewTask.of(1).withDedupKey("k");
+    String identity = "'payload':1,'outboxKey':'generated','outboxWindowMs':60000}";
+
+    assertThat(rowOf(NewTask.of(1)))
+        .isEqualTo("{'dedupKey':'generated','dedupWindowMs':60000,'payload':1}");
+    assertThat(rowOf(task)).isEqualTo("{'dedupKey':'k'," + identity);
+    assertThat(rowOf(task.withDedupWindow(Duration.ofSeconds(1))))
+        .isEqualTo("{'dedupKey':'k','dedupWindowMs':1000," + identity);
+  }
+
+  @Test
+  void replacesOnlyWithAKeyAndAThread() {
+    var task = NewTask.of(1).withDedupMode(DedupMode.REPLACE);
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> rowOf(task.withThreadId("t")))
+        .withMessageContaining("needs a dedupKey");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> rowOf(task.withDedupKey("k")))
+        .withMessageContaining("needs a threadId");
+    assertThat(rowOf(task.withDedupKey("k").withThreadId("t"))).contains("'dedupMode':'replace'");
+  }
+
+  @Test
+  void splitsABatchByRowsAndBytes() throws SQLException {
+    outbox.enqueueBatch(transaction, "q", List.of());
+    outbox.enqueueBatch(transaction, "q", Collections.nCopies(2_001, NewTask.of(1)));
+    outbox.enqueueBatch(transaction, "q", Collections.nCopies(20, NewTask.of("x".repeat(250_000))));
+
+    assertThat(rowsPerInsert).containsExactly(1_000, 1_000, 1, 17, 3);
+  }
+
+  @Test
+  void writesNothingOfABatchWithAnInvalidTask() {
+    var tasks = new ArrayList<>(Collections.nCopies(1_500, NewTask.of(1)));
+    tasks.add(NewTask.of("x".repeat(262_144)));
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> outbox.enqueueBatch(transaction, "q", tasks))
+        .withMessageStartingWith("tasks[1500]: ");
+    assertThat(rowsPerInsert).isEmpty();
   }
 
   @Test
@@ -71,13 +128,11 @@ class OutboxTest {
   @Timeout(60)
   void logsOneErrorForAnOutage() throws InterruptedException {
     var down =
-        (DataSource)
-            Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {DataSource.class},
-                (a, b, c) -> {
-                  throw new SQLException("down");
-                });
+        proxyOf(
+            DataSource.class,
+            (a, b, c) -> {
+              throw new SQLException("down");
+            });
     var levels = new LinkedBlockingQueue<Level>();
     var logger = Logger.getLogger(OutboxRelay.class.getName());
     logger.setFilter(line -> line.getMessage().contains("failed") && !levels.add(line.getLevel()));
