@@ -88,7 +88,7 @@ export const replacementOf = (store: Store, queue: QueueRecord, fields: NewTask)
   if (task === null) return null;
   const debouncedToMs =
     fields.dedupMode === 'debounce' ? requestedAtMsOf(fields, store.nowMs, task.enqueuedAtMs) : null;
-  const mayHaveRun = task.isPossiblyRun || store.reserverOf(task) !== null;
+  const mayHaveRun = task.isPossiblyRun || task.wasReleased === true || store.reserverOf(task) !== null;
   const scheduledAt = decideReplacement({ mayHaveRun, ...task }, debouncedToMs);
   if (scheduledAt === null) return null;
   if (isSameWork(fields, task.fields)) return { task, scheduledAt };

@@ -340,6 +340,7 @@ const release = (store: Store, item: ReleaseItem): ReleaseResult => {
     };
   task.state = 'ENQUEUED';
   task.attempt = attempt;
+  task.wasReleased = true;
   const promoted = store.move(
     task,
     decideReturn({ id, scheduledAtMs }, 'release', queue.configuration.retryOrder),

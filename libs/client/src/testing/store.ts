@@ -138,6 +138,8 @@ export interface TaskRecord {
   eligibleAtMs: number | null;
   lease: LeaseRecord | null;
   isPossiblyRun: boolean;
+  /** A release gives the attempt back, although the handler may have used the task's idempotency key. */
+  wasReleased?: boolean;
   /** The newer task of the same dedup key. Once it is set, a failure or a release cancels this task. */
   supersededBy?: string;
   /** The number of consecutive times that the task's lease has lapsed (R33). */

@@ -49,6 +49,15 @@ describe.each([
     expect(await take()).toMatchObject({ id: newer.id });
   });
 
+  it('gives a released task no new payload', async () => {
+    const { tasks, write, take } = await begin();
+    await write(1);
+    const { id, leaseToken } = await take();
+    await tasks.release(id, { leaseToken });
+    const newer = await write(2);
+    expect(await tasks.get(id)).toMatchObject({ state: 'CANCELLED', supersededBy: newer.id, payload: 1 });
+  });
+
   it('lets a running task complete', async () => {
     const { tasks, write, take } = await begin();
     await write(1);
