@@ -28,7 +28,7 @@ export const previewedTask = z.object({
 /**
  * A thread that an operation would change. `tasks`: its first ten dead tasks in restart order; `ahead` and `behind`:
  * the members that would run before and after them, at most 1,000; `ranPast`: the later tasks that completed after
- * the death of one of `tasks`. A restart has the place of the task that it restarts (R29).
+ * one of `tasks` first failed. A restart has the place of the task that it restarts (R29).
  */
 export const previewedThread = z.object({
   threadId: z.string(),

@@ -76,7 +76,7 @@ it.each([
   ['in front of it', '4', 101, false],
   ['in its own place', '5', 101, false],
 ])('Whether a dead task was passed by a member %s', (_title, id, endedAtMs, expected) => {
-  const dead = { id: '5', scheduledAtMs: 10, diedAtMs: 100 };
+  const dead = { id: '5', scheduledAtMs: 10, failedAtMs: 100 };
   expect(hasRunPast(dead, { id, scheduledAtMs: 10, endedAtMs })).toBe(expected);
 });
 

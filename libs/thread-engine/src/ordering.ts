@@ -182,7 +182,7 @@ export interface PlacedTask extends Member {
 
 /**
  * Whether `task` comes after `dead` in their thread. The order of their first runs decides, as it does for restarts
- * (R29). `task` must be live, or have completed after `dead` died.
+ * (R29). `task` must be live, or have completed after `dead` first failed.
  */
 export const isLaterTask = (dead: PlacedTask, task: PlacedTask): boolean => {
   const { firstToken: deadToken = null, restartedFrom: deadOrigin = null } = dead;
@@ -196,11 +196,12 @@ export const isLaterTask = (dead: PlacedTask, task: PlacedTask): boolean => {
 };
 
 /**
- * Whether a thread has moved past a dead task: `completed` comes later in the thread, and finished after the death.
+ * Whether a thread has moved past a dead task: `completed` comes later in the thread, and finished after the dead
+ * task's first failure.
  * This compares places in the thread, while {@link overtakeOf} compares the order of enqueues. The two orders differ,
  * because a task that is enqueued later can request an earlier time.
  */
 export const hasRunPast = (
-  dead: PlacedTask & { readonly diedAtMs: number },
+  dead: PlacedTask & { readonly failedAtMs: number },
   completed: PlacedTask & { readonly endedAtMs: number },
-): boolean => completed.endedAtMs >= dead.diedAtMs && isLaterTask(dead, completed);
+): boolean => completed.endedAtMs >= dead.failedAtMs && isLaterTask(dead, completed);

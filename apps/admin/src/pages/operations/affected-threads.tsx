@@ -36,7 +36,7 @@ const threadColumns: readonly Column<PreviewedThread>[] = [
   },
   {
     name: 'Completed',
-    meaning: 'The later tasks of the thread that have completed since one of these tasks died.',
+    meaning: 'The later tasks of the thread that have completed since one of these tasks first failed.',
     width: 96,
     showsOnPhone: false,
     align: 'end',
@@ -56,7 +56,7 @@ const isOvertaken = ({ ranPast }: PreviewedThread): boolean => ranPast > 0;
 const hasLaterAhead = ({ laterAhead = 0 }: PreviewedThread): boolean => laterAhead > 0;
 
 interface OvertakenProps extends Pick<AffectedThreadsProps, 'threads' | 'hasMore'> {
-  /** The time of the oldest completion that was searched; undefined when the search reached every death. */
+  /** The time of the oldest completion that was searched; undefined when the search reached every first failure. */
   readonly lookedBackTo: string | undefined;
 }
 

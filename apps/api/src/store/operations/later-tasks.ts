@@ -5,7 +5,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
 import { firstTokenOf } from '../dead-tasks/first-runs.js';
 import { type Completion, readFinishedHours, selectCompletions } from '../search/finished-by-thread.js';
-import { idValues } from '../sql/key-lists.js';
+import { idList, idTable, idValues } from '../sql/key-lists.js';
 import { latestRun } from '../threads/thread-runs.js';
 import { membersCounted, type SelectedTask, tasksAThread } from './restart-previews.js';
 
@@ -18,38 +18,38 @@ type DeadByThread = ReadonlyMap<string, readonly SelectedTask[]>;
 const rowsForEach = ({ size }: DeadByThread, max: number): number =>
   Math.min(max, Math.ceil(limits.historyCompletions / size));
 
-const selectRestarted = `
-  SELECT t.id, t.restarted_from,
-    (SELECT MAX(a.ended_at) FROM failed_attempts a FORCE INDEX (PRIMARY) WHERE a.task_id = t.id) AS died_at
-  FROM finished_tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)`;
+const selectFirstFailures = `
+  SELECT j.id, f.restarted_from,
+    (SELECT MIN(a.ended_at) FROM failed_attempts a FORCE INDEX (PRIMARY) WHERE a.task_id = j.id) AS failed_at
+  FROM ${idTable} j LEFT JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id`;
 
 /** How many restarts to follow back through a task's history. Each step takes one query. */
 const restartsFollowed = 20;
 
 /**
- * Returns the time of the first death, by task id, for the dead tasks that have died and been restarted before. The
- * count of tasks that overtook a dead task starts at its first death, not at its latest.
+ * Returns the time of each dead task's first failure, also before its restarts. Later tasks can overtake a task from
+ * then on, while it waits for a retry.
  */
-const readFirstDeaths = async (sql: Sql, dead: readonly SelectedTask[]): Promise<Map<string, number>> => {
-  const deaths = new Map<string, number>();
-  let idByOrigin = new Map(
-    dead.flatMap(({ id, restartedFrom }) => (restartedFrom === null ? [] : [[restartedFrom, id] as const])),
-  );
-  for (let step = 0; step < restartsFollowed && idByOrigin.size > 0; step += 1) {
-    const rows = await sql.rows<{ id: string; restarted_from: string | null; died_at: Date | null }>(
-      selectRestarted,
-      [idValues([...idByOrigin.keys()])],
+const readFirstFailures = async (sql: Sql, dead: readonly SelectedTask[]): Promise<Map<string, number>> => {
+  const failures = new Map<string, number>();
+  const origins = new Map(dead.map(({ id, restartedFrom }) => [id, restartedFrom]));
+  let deadIdOf = new Map(dead.map(({ id }) => [id, id]));
+  for (let step = 0; step <= restartsFollowed && deadIdOf.size > 0; step += 1) {
+    const rows = await sql.rows<{ id: string; restarted_from: string | null; failed_at: Date | null }>(
+      selectFirstFailures,
+      [idList([...deadIdOf.keys()])],
     );
     const next = new Map<string, string>();
     for (const row of rows) {
-      const id = idByOrigin.get(row.id);
+      const id = deadIdOf.get(row.id);
       if (id === undefined) continue;
-      if (row.died_at !== null) deaths.set(id, row.died_at.getTime());
-      if (row.restarted_from !== null) next.set(row.restarted_from, id);
+      if (row.failed_at !== null) failures.set(id, row.failed_at.getTime());
+      const origin = origins.get(row.id) ?? row.restarted_from;
+      if (origin !== null) next.set(origin, id);
     }
-    idByOrigin = next;
+    deadIdOf = next;
   }
-  return deaths;
+  return failures;
 };
 
 const selectFirstTokens = `
@@ -77,7 +77,7 @@ export interface RanPast {
 
 /**
  * Counts, per thread, the tasks that have overtaken one of the given dead tasks: they came after it in the thread, and
- * have completed since it died. Looks only at `queueIds`.
+ * have completed since its first failure. Looks only at `queueIds`.
  */
 export const countRanPast = async (
   sql: Sql,
@@ -87,13 +87,13 @@ export const countRanPast = async (
   const counts = new Map<string, number>();
   if (threads.size === 0 || queueIds.length === 0) return { counts, lookedBackToMs: null };
   const hours = await readFinishedHours(sql);
-  const firstDeaths = await readFirstDeaths(sql, [...threads.values()].flat());
+  const failures = await readFirstFailures(sql, [...threads.values()].flat());
   const rows = rowsForEach(threads, membersCounted * tasksAThread);
   const reaches: number[] = [];
   await Promise.all(
     [...threads].map(async ([threadKey, tasks]) => {
-      const dead = tasks.map((task) => ({ ...task, diedAtMs: firstDeaths.get(task.id) ?? task.diedAtMs }));
-      const fromMs = Math.min(...dead.map(({ diedAtMs }) => diedAtMs));
+      const dead = tasks.map((task) => ({ ...task, failedAtMs: failures.get(task.id) ?? task.diedAtMs }));
+      const fromMs = Math.min(...dead.map(({ failedAtMs }) => failedAtMs));
       const completions = await withTokens(
         sql,
         await selectCompletions(sql, hours, { threadKey, queueIds, fromMs, before: latestRun, rows }),

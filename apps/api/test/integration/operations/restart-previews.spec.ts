@@ -57,6 +57,17 @@ describe('The preview of a restart', () => {
     expect(await laterTasksOf(queue)).toEqual([0, 0]);
   });
 
+  it('counts a later task that completed during the backoff, before the death', async () => {
+    const [queue, threadId] = [await here.makeQueue(), freshName('thread')];
+    const [, { id }] = await here.enqueueBatch(queue, [{ threadId }, { threadId }, { threadId }]);
+    await here.complete([await here.takeOne(queue)]);
+    await here.fail([await here.takeOne(queue)], { retryAfterMs: hourMs });
+    await workOff(here, queue);
+    await operations.run({ action: 'retry-now', filter: { ids: [id] } });
+    await dieAgain(queue);
+    expect(await laterTasksOf(queue)).toEqual([1, 0]);
+  });
+
   it('still counts a later task after the restart has died again', async () => {
     const [queue, threadId] = [await here.makeQueue(), freshName('thread')];
     const [id = ''] = await makeDead(here, queue, [{ threadId }]);
