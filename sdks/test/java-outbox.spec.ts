@@ -295,7 +295,7 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
     await relay.end();
 
     await startJava(spool.url).untilPrinted(
-      'count=2, threads=[BlockedThread[threadId=ann, rowId=2, code=dedup_conflict, advice=Give the row a dedupKey of its own, or drop its task with: DELETE FROM spool_outbox WHERE id = 2], BlockedThread[threadId=bob, rowId=3',
+      'count=2, threads=[BlockedThread[threadId=ann, rowId=2, code=dedup_conflict, advice=Give the row a key of its own, or drop its task with: DELETE FROM spool_outbox WHERE id = 2], BlockedThread[threadId=bob, rowId=3',
     );
   });
 

@@ -180,34 +180,35 @@ def write_batch(writer: str, queue: str, tasks: list[NewTask]) -> None:
 @pytest.mark.parametrize("writer", ["dbapi", "sqlalchemy", "async", "django"])
 def test_debounces_throttles_and_imports(writer: str, until) -> None:
     """sdks/test/support/outbox-versions.ts checks the tasks."""
+    queue = f"by-{writer}"
 
     def is_sent() -> bool:
         with engine.connect() as connection:
-            rows = sa.select(alchemy.table.c.id).filter_by(queue=writer).limit(1)
+            rows = sa.select(alchemy.table.c.id).filter_by(queue=queue).limit(1)
             return connection.scalar(rows) is None
 
     edit = partial(
         NewTask,
-        thread_id=f"{writer}-edit",
+        thread_id=f"{queue}-edit",
         dedup_key="edit",
         dedup_mode="debounce",
         delay=3600,
         max_delay=600,
     )
     ping = partial(
-        NewTask, thread_id=f"{writer}-ping", dedup_key="ping", dedup_match="key", dedup_window=1
+        NewTask, thread_id=f"{queue}-ping", dedup_key="ping", dedup_match="key", dedup_window=1
     )
     imported = [
-        NewTask("x" * 250_000 if i < 20 else "%s", type=str(i), thread_id=f"{writer}-import")
+        NewTask("x" * 250_000 if i < 20 else "%s", type=str(i), thread_id=f"{queue}-import")
         for i in range(1_100)
     ]
     with Client() as client:
-        client.put_queue(writer, {})
-    write_batch(writer, writer, [])
-    write_batch(writer, writer, [edit(1), edit(2), ping(1), ping(2)])
+        client.put_queue(queue, {})
+    write_batch(writer, queue, [])
+    write_batch(writer, queue, [edit(1), edit(2), ping(1), ping(2)])
     until(is_sent)
     time.sleep(1.1)
-    write_batch(writer, writer, [edit(3), ping(3), *imported])
+    write_batch(writer, queue, [edit(3), ping(3), *imported])
 
 
 def test_splits_a_batch_by_rows_and_bytes() -> None:

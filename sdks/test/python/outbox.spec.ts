@@ -108,7 +108,7 @@ describe.each(shopKinds.filter((kind, index) => index === 0 || kind === 'postgre
           ]),
         ).toEqual(types.map((type) => [type, 'Zoë 🧵', text]));
         for (const writer of ['dbapi', 'sqlalchemy', 'async', 'django'])
-          await expectNewestVersions(client(), writer);
+          await expectNewestVersions(client(), `by-${writer}`);
       },
       buildTimeoutMs,
     );

@@ -152,7 +152,7 @@ record OutboxTable(DataSource dataSource, String name, Warnings warnings) {
     return "%s, or drop its task with: DELETE FROM %s WHERE id = %s"
         .formatted(
             code.equals("dedup_conflict")
-                ? "Give the row a dedupKey of its own"
+                ? "Give the row a key of its own"
                 : "Fix the cause that the row's column refusal names",
             name,
             id);
