@@ -44,8 +44,8 @@ const rules = [
   {
     rule: 'batches by size',
     pattern: /(?:[bB]ytes|[sS]ize) \+ [\w.]+ (?:>=?|<=) /,
-    // The command line fills its batches from a stream, and may not import the service.
-    files: ['apps/api/src/shared/collections.ts', 'apps/cli/src/commands/enqueue/enqueue-batch.ts'],
+    // The command line fills its batches from a stream.
+    files: ['apps/cli/src/commands/enqueue/enqueue-batch.ts', 'libs/contracts/src/batches-within.ts'],
   },
 ];
 

@@ -2,6 +2,7 @@ export * from './alert.js';
 export * from './api-key.js';
 export * from './audit.js';
 export * from './batch-results.js';
+export * from './batches-within.js';
 export * from './configuration-check.js';
 export * from './confirmation.js';
 export * from './counts.js';

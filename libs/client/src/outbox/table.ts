@@ -1,4 +1,4 @@
-import { limits, utf8Bytes } from '@spool/contracts';
+import { batchesWithin, limits, utf8Bytes } from '@spool/contracts';
 import { z } from 'zod';
 import type { NewTask } from '../tasks.js';
 import { bytesOfBase64, bytesOfHex, hexOf, textOf } from './bytes.js';
@@ -164,21 +164,8 @@ const padded = (ids: readonly bigint[]): bigint[] =>
 /** The size of one INSERT. Even with every character escaped, it fits into MariaDB's default packet of 16 MiB. */
 const insertLimit = { rows: 1_000, bytes: 4 * 1024 * 1024 };
 
-const splitForInserts = (rows: readonly NewRow[]): NewRow[][] => {
-  const parts: NewRow[][] = [];
-  let partBytes = 0;
-  for (const one of rows) {
-    const [part, bytes] = [parts.at(-1), utf8Bytes(one.text)];
-    if (part !== undefined && part.length < insertLimit.rows && partBytes + bytes <= insertLimit.bytes) {
-      part.push(one);
-      partBytes += bytes;
-    } else {
-      parts.push([one]);
-      partBytes = bytes;
-    }
-  }
-  return parts;
-};
+const splitForInserts = (rows: readonly NewRow[]): Iterable<NewRow[]> =>
+  batchesWithin(rows, insertLimit.bytes, ({ text }) => utf8Bytes(text), insertLimit.rows);
 
 /** The table of an outbox in the application's database. */
 export class OutboxTable<Transaction> {

@@ -1,8 +1,8 @@
 /** Predicts what a change does to expiries (E5), joins (J3) and holds (R32). It locks and writes nothing. */
-import { limits, type OperationAction, type SideEffects } from '@spool/contracts';
+import { batchesWithin, limits, type OperationAction, type SideEffects } from '@spool/contracts';
 import { isJoinOver } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { batchesWithin, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import { type ChangedTasks, countByJoin, findExpiringBy } from '../../store/tasks/changed-tasks.js';
 import { countErasedByJoin, findRemainingFollowUps } from '../../store/operations/erased-tasks.js';
 import { noJoinTotals, readJoinTotals } from '../../store/joins/join-counts.js';

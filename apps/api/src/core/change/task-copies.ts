@@ -1,5 +1,5 @@
+import { batchesWithin } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
-import { batchesWithin } from '../../shared/collections.js';
 import { isSameJson } from '../../shared/exact-json.js';
 import { insertTaskRows, type TaskInsert } from '../../store/tasks/task-inserts.js';
 

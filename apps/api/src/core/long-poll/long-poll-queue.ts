@@ -1,5 +1,4 @@
-import { limits } from '@spool/contracts';
-import { batchesWithin } from '../../shared/collections.js';
+import { batchesWithin, limits } from '@spool/contracts';
 import type { ReadyTypes } from '../../store/claim/ready-notices.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import { inTraces } from '../../telemetry/tracing.js';

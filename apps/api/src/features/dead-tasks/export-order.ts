@@ -1,6 +1,7 @@
+import { batchesWithin } from '@spool/contracts';
 import { compareFirstRuns, compareTaskIds, type FirstRun } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { batchesWithin, groupBy } from '../../shared/collections.js';
+import { groupBy } from '../../shared/collections.js';
 import {
   countInThreads,
   type ExportedRange,

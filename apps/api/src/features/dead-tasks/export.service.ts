@@ -1,13 +1,13 @@
 import { Readable } from 'node:stream';
 import { Injectable } from '@nestjs/common';
-import { type DeadTaskExportQuery, limits } from '@spool/contracts';
+import { batchesWithin, type DeadTaskExportQuery, limits } from '@spool/contracts';
 import type { FastifyRequest } from 'fastify';
 import { Database } from '../../database/database.js';
 import type { Reads } from '../../database/long-reads.js';
 import { StreamCallers } from '../../http/stream-callers.js';
 import { Redaction } from '../../http/redaction.js';
 import type { AuditContext, Caller } from '../../shared/caller.js';
-import { batchesWithin, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import { Shutdown } from '../../shared/shutdown.js';
 import { SpoolError, unavailable } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { EndedJoin } from '@spool/contracts';
+import { batchesWithin, type EndedJoin } from '@spool/contracts';
 import { isJoinOver } from '@spool/thread-engine';
 import type { Logger } from 'pino';
 import { arrivalOf, insertPlaced, placeTasks } from '../../core/change/insert.js';
@@ -8,7 +8,6 @@ import { type TaskTransaction, TaskTransactions } from '../../core/transaction/t
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { inTurns } from '../../scheduler/turns.js';
-import { batchesWithin } from '../../shared/collections.js';
 import {
   deleteJoinCounts,
   findCountedJoins,

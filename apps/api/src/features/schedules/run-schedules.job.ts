@@ -1,11 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Logger } from 'pino';
+import { batchesWithin } from '@spool/contracts';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { inTurns } from '../../scheduler/turns.js';
 import { JobBatches } from '../../core/batching/job-batches.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
-import { batchesWithin } from '../../shared/collections.js';
 import { type DueSchedule, findDueSchedules, firstDue } from '../../store/schedules/schedules.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { payloadBytesAtOnce, runDueSchedules } from './schedule-runs.js';

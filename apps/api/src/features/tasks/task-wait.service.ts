@@ -1,12 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
-import { limits, type routes, type TaskDetail } from '@spool/contracts';
+import { batchesWithin, limits, type routes, type TaskDetail } from '@spool/contracts';
 import { Database } from '../../database/database.js';
 import { AccessControl } from '../../http/access-control.js';
 import type { Call } from '../../http/serves.js';
 import { toAttemptResponses, toTaskResponse } from '../../http/task-presenter.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
-import { batchesWithin, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import { Shutdown } from '../../shared/shutdown.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { markAwaited, readAwaitedMark, readAwaitedOutcome } from '../../store/tasks/awaited-outcomes.js';

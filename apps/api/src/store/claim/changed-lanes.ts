@@ -3,10 +3,9 @@
  * variable of the session. So a replica that freezes holds no lane, and enqueues and completions need not wait for it.
  */
 import { crc32 } from 'node:zlib';
-import { limits } from '@spool/contracts';
+import { batchesWithin, limits } from '@spool/contracts';
 import { rankOf, splitRank } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { batchesWithin } from '../../shared/collections.js';
 import { sqlTime } from '../../shared/time.js';
 import type { QueueRecord } from '../queues/queues.js';
 import { rowTable, sortedBytes } from '../sql/key-lists.js';

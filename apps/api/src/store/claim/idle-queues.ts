@@ -1,6 +1,6 @@
 /** Queries that check many queues at once, to find the queues that have no task for their waiting callers. */
+import { batchesWithin } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
-import { batchesWithin } from '../../shared/collections.js';
 import { inMainLane, isDueSoon, type QueueWait } from './ready-index.js';
 import { revisionColumn } from '../queues/queues.js';
 import { selectEach } from '../sql/statements.js';

@@ -1,6 +1,7 @@
+import { batchesWithin } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { ListedCause, ListedError } from '../../shared/attempt-summary.js';
-import { batchesWithin, groupBy, idsOf } from '../../shared/collections.js';
+import { groupBy, idsOf } from '../../shared/collections.js';
 import { type ErrorTraits, fingerprintOf } from '../../shared/error-fingerprint.js';
 import { listedCauseOf } from '../../shared/listed-cause.js';
 import { idList, idTable } from '../sql/key-lists.js';

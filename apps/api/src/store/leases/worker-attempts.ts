@@ -1,7 +1,7 @@
 /** Counts of completed and failed attempts per worker, queue and minute. */
-import { workerAttemptMinutes } from '@spool/contracts';
+import { batchesWithin, workerAttemptMinutes } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
-import { batchesWithin, groupBy } from '../../shared/collections.js';
+import { groupBy } from '../../shared/collections.js';
 import { minuteMs } from '../../shared/time.js';
 import { sortedBytes } from '../sql/key-lists.js';
 import { selectEach } from '../sql/statements.js';

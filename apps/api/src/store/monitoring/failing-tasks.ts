@@ -2,9 +2,10 @@
  * Finds the live tasks that have failed. `failed_attempts` has no index by queue, so the candidates come from tasks in
  * backoff, from running retries, and from the latest failures.
  */
+import { batchesWithin } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { AttemptSummary, ListedError } from '../../shared/attempt-summary.js';
-import { batchesWithin, groupBy, idsOf } from '../../shared/collections.js';
+import { groupBy, idsOf } from '../../shared/collections.js';
 import { readLatestErrors } from '../tasks/failed-attempts.js';
 import type { PhaseCounts } from './installation-numbers.js';
 import { statisticsWidths } from './queue-stats.js';

@@ -1,7 +1,6 @@
-import type { QueueLimits } from '@spool/contracts';
+import { batchesWithin, type QueueLimits } from '@spool/contracts';
 import type { OpenBreaker } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { batchesWithin } from '../../shared/collections.js';
 import { readBreakers } from '../claim/breakers.js';
 import { type CounterTotals, readCounters } from '../queues/counters.js';
 import { fromParked, readLanesWithFuture } from '../claim/lanes.js';

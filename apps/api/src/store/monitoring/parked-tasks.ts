@@ -3,9 +3,10 @@
  * does not write it, so it can be far behind the lane's first task (see `claim/lanes.ts`). The rows therefore only
  * choose the lanes, and the tasks come from the ready index.
  */
+import { batchesWithin } from '@spool/contracts';
 import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { batchesWithin, groupBy, indexBy } from '../../shared/collections.js';
+import { groupBy, indexBy } from '../../shared/collections.js';
 import {
   everyPriority,
   isDue,

@@ -1,7 +1,8 @@
 /** Finds the threads in which the due tasks of late queues wait, and what blocks each thread. */
+import { batchesWithin } from '@spool/contracts';
 import { longWaitMs } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { batchesWithin, groupBy, indexBy } from '../../shared/collections.js';
+import { groupBy, indexBy } from '../../shared/collections.js';
 import { minuteMs } from '../../shared/time.js';
 import type { BlockingRetry } from './blocking-retries.js';
 import type { QueueNumbers } from './installation-numbers.js';

@@ -1,8 +1,8 @@
 /** Finds the live, dead and finished tasks that an erasure selects (R32). */
-import type { DeadLetterRecord } from '@spool/contracts';
+import { batchesWithin, type DeadLetterRecord } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { batchesWithin, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import { finishedOfThreads } from '../search/finished-by-thread.js';
 import { isPinnedTask } from '../tasks/finished-tasks.js';
 import { readFollowUpIdsOfAll } from '../tasks/follow-up-ids.js';

@@ -1,6 +1,7 @@
 /** Finds and erases the final tasks that open joins have not enqueued yet (R32). */
+import { batchesWithin } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
-import { batchesWithin, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import type { FinalFields } from '../joins/joins.js';
 import { noTaskId, outcomeNumber } from './operation-tasks.js';
 import { idValues } from '../sql/key-lists.js';

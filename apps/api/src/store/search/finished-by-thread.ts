@@ -2,9 +2,9 @@
  * Finds a thread's finished tasks. The index for this starts with the hour in which a task finished, so a read needs
  * one lookup per hour (ADR 53).
  */
+import { batchesWithin } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { batchesWithin } from '../../shared/collections.js';
 import { finishedState } from '../tasks/finished-tasks.js';
 import { msOrNull, textOrNull } from '../sql/column-values.js';
 import { keyList, keyTable } from '../sql/key-lists.js';

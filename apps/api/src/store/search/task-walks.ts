@@ -2,9 +2,10 @@
  * Strategies for scanning a task table during a search. Such a scan is called a walk: it goes from the highest id down,
  * in steps that each have a bounded cost (ADR 36).
  */
+import { batchesWithin } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { batchesWithin, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import { findFinishedByExpiry, hasFewNotCompleted } from '../tasks/expired-tasks.js';
 import { type IdRanges, isInRanges } from './id-spans.js';
 import { findTasksOfJoin, findTasksOfSmallJoin } from '../joins/join-tasks.js';

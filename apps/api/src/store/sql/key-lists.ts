@@ -1,8 +1,8 @@
 /** Helpers for passing many keys to a statement, either as a derived table or as an `IN` list. */
+import { batchesWithin } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { HexBytes } from '../../database/statement-text.js';
-import { batchesWithin } from '../../shared/collections.js';
 
 /**
  * Builds SQL that turns a JSON array parameter into a derived table. A join such as `FROM <derived> j STRAIGHT_JOIN

@@ -1,6 +1,6 @@
+import { batchesWithin } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { HexBytes } from '../../database/statement-text.js';
-import { batchesWithin } from '../../shared/collections.js';
 import { sqlTime } from '../../shared/time.js';
 import { idList, idTable, idValues } from '../sql/key-lists.js';
 

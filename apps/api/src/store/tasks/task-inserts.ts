@@ -1,6 +1,6 @@
+import { batchesWithin } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { HexBytes } from '../../database/statement-text.js';
-import { batchesWithin } from '../../shared/collections.js';
 import { sqlTime, sqlTimeOrNull } from '../../shared/time.js';
 import { checkAtExpiry } from './expiry-checks.js';
 import { insertJoinTasks } from '../joins/join-tasks.js';

@@ -1,7 +1,8 @@
 /** Finds the member that runs next in a thread. */
+import { batchesWithin } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { HexBytes } from '../../database/statement-text.js';
-import { batchesWithin, indexBy } from '../../shared/collections.js';
+import { indexBy } from '../../shared/collections.js';
 import { sqlTime } from '../../shared/time.js';
 import { maxSharedPayloadBytes } from '../claim/ready-index.js';
 import { rowTable } from '../sql/key-lists.js';

@@ -2,9 +2,10 @@
  * Reads the data that shows whether a thread is stuck or running. To avoid checking every idle thread, this file also
  * takes samples of the threads most likely to qualify, such as those with a lease or a long-waiting task.
  */
+import { batchesWithin } from '@spool/contracts';
 import { type FrontState, stuckOf, type ThreadState } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { batchesWithin, groupBy } from '../../shared/collections.js';
+import { groupBy } from '../../shared/collections.js';
 import { hourMs } from '../../shared/time.js';
 import { finishedState } from '../tasks/finished-tasks.js';
 import { sampleParked } from '../monitoring/parked-tasks.js';
