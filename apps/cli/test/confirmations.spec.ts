@@ -41,6 +41,7 @@ describe('The command line', () => {
     const dryRun = async () => (await cli.run(['dead', 'restart', '-q', queue, '--dry-run'])).stdout;
     expect(await dryRun()).not.toContain('later tasks');
     await calls.enqueue(queue, { threadId: `${queue}-b` });
+    expect(await dryRun()).toContain(`In 1 thread, later tasks are waiting or running (1 in ${queue}-b).`);
     await calls.complete(await calls.dequeue(queue));
 
     const warning = `In 1 thread, later tasks have already completed (1 in ${queue}-b).`;

@@ -56,7 +56,7 @@ export const shownAttributes = {
     .string()
     .optional()
     .describe(
-      'A key that a handler can send to other systems, so that they recognise a repeated request. It stays the same through retries, restarts and forwards, unless a restart changes the payload. It has at most 40 letters, digits and underscores, and is unrelated to the `Idempotency-Key` header of an enqueue.',
+      'A key that a handler can send to other systems, so that they recognise a repeated request. It stays the same through retries, restarts and forwards, unless a restart changes the payload, or an enqueue replaces the payload of a released task. It has at most 40 letters, digits and underscores, and is unrelated to the `Idempotency-Key` header of an enqueue.',
     ),
   priority: z
     .int()

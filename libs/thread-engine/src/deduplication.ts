@@ -58,7 +58,7 @@ export const deduplicate = (
 export interface ReplacedTask {
   readonly attempt: number;
   readonly scheduledAtMs: number;
-  /** Whether a worker has reserved or released the task, or may have run it before a crash (A1, R11, A6). */
+  /** Whether a worker has reserved the task, or may have run it before a crash. Both count as started (A1, A6). */
   readonly mayHaveRun?: boolean;
 }
 

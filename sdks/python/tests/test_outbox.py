@@ -252,6 +252,7 @@ def test_uses_the_given_codec() -> None:
         (QUEUE, NewTask(float("nan")), "(?i)nan|JSON"),
         (QUEUE, NewTask("x" * 2**21), "bytes"),
         (QUEUE, NewTask(1, dedup_key="a", dedup_mode="replace"), "needs a thread_id"),
+        (QUEUE, NewTask(1, dedup_key="a", dedup_mode="replace", dedup_window=0), "above 0"),
     ],
 )
 def test_refuses_an_invalid_task(queue: str, invalid: NewTask, message: str) -> None:

@@ -131,9 +131,12 @@ type MemberBreaks<Released, Current, Flow extends Direction, Depth extends unkno
         ? Prefixed<`.${string extends Key ? '*' : Key}`, Breaks<Released[Key], Current[Key], Flow, Depth>>
         : `.${string extends Key ? '*' : Key} is removed`;
     }[Exclude<keyof Released & string, 'prototype'>]
-  | (Flow extends 'in'
-      ? Prefixed<' requires ', Exclude<RequiredKeys<Current>, keyof Released>>
-      : GainedMembers<Released, Current, Depth>);
+  | (Flow extends 'in' ? RequiredMembers<Released, Current> : GainedMembers<Released, Current, Depth>);
+
+/** A program passes on an instance that the package has built, so that instance has the new members. */
+type RequiredMembers<Released, Current> = 'isInstance' extends keyof Released & keyof Current
+  ? never
+  : Prefixed<' requires ', Exclude<RequiredKeys<Current>, keyof Released>>;
 
 /**
  * Tests build the data that a program receives, such as the task of a handler, so a new required member breaks them.

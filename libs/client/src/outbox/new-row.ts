@@ -14,6 +14,7 @@ const findIssue = (task: NewTask): string | null => {
   const mode = task.dedupMode ?? 'keep';
   if (mode !== 'replace' && mode !== 'debounce') return null;
   if ((task.dedupKey ?? null) === null) return '"dedupMode" needs a "dedupKey".';
+  if (task.dedupWindowMs === 0) return `"${mode}" needs a "dedupWindowMs" above 0.`;
   return (task.threadId ?? null) === null
     ? `In an outbox, "${mode}" needs a "threadId", because only a thread keeps rows in order.`
     : null;

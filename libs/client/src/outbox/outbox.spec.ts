@@ -42,6 +42,7 @@ describe('The writer of an outbox', () => {
     [{ payload: 1, dedupMode: 'replace', threadId: 't' }, 'needs a "dedupKey"'],
     [{ payload: 1, dedupMode: 'replace', dedupKey: 'k' }, 'needs a "threadId"'],
     [{ payload: 1, dedupMode: 'debounce', dedupKey: 'k', delayMs: 1, threadId: null }, 'needs a "threadId"'],
+    [{ payload: 1, dedupMode: 'replace', dedupKey: 'k', threadId: 't', dedupWindowMs: 0 }, 'above 0'],
     [{ payload: 1, maxDelayMs: 1 }, 'maxDelayMs'],
     [{ payload: 1, priority: 10 }, 'A priority is'],
     [undefined, 'A task is an object'],

@@ -88,13 +88,19 @@ export const replacementOf = (store: Store, queue: QueueRecord, fields: NewTask)
   if (task === null) return null;
   const debouncedToMs =
     fields.dedupMode === 'debounce' ? requestedAtMsOf(fields, store.nowMs, task.enqueuedAtMs) : null;
-  const mayHaveRun = task.isPossiblyRun || task.wasReleased === true || store.reserverOf(task) !== null;
+  const mayHaveRun = task.isPossiblyRun || store.reserverOf(task) !== null;
   const scheduledAt = decideReplacement({ mayHaveRun, ...task }, debouncedToMs);
   if (scheduledAt === null) return null;
   if (isSameWork(fields, task.fields)) return { task, scheduledAt };
   throw new Refusal('dedup_conflict', 'A replacement cannot change the type or the thread.', {
     taskId: task.id,
   });
+};
+
+/** Whether a new task would cancel the older task of its key, and so take its room in the queue. */
+export const cancelsOlder = (store: Store, queue: QueueRecord, fields: NewTask): boolean => {
+  const older = olderTaskOf(store, queue, fields);
+  return older !== null && supersedingOf(store, older, fields) === 'cancel';
 };
 
 /** Keeps the older task of a new task's key from starting again. Call it before the key refers to the new task. */

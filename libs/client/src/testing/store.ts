@@ -112,7 +112,7 @@ export interface TaskRecord {
   readonly thread: ThreadRecord | null;
   readonly enqueuedAtMs: number;
   /** A restarted or forwarded task inherits this key from the dead task (R9). */
-  readonly idempotencyKey: string;
+  idempotencyKey: string;
   readonly history: TaskAttempt[];
   readonly log: TaskLog;
   readonly outcomeByToken: Map<string, SettledOutcome>;

@@ -17,6 +17,7 @@ import {
   scheduleRetryInFront,
 } from '@spool/thread-engine';
 import {
+  cancelsOlder,
   checkKeys,
   firstIdOf,
   rememberDedupKey,
@@ -145,7 +146,8 @@ export const checkEnqueue = (store: Store, queue: QueueRecord, tasks: readonly N
   const isNew = (task: NewTask, index: number) =>
     sources[index]?.kind !== 'repeated' &&
     firstIdOf(store, queue, task) === null &&
-    replacementOf(store, queue, task) === null;
+    replacementOf(store, queue, task) === null &&
+    !cancelsOlder(store, queue, task);
   if (live >= maxLive && tasks.some(isNew))
     throw new Refusal(
       'queue_full',
@@ -170,6 +172,8 @@ export const enqueue = (
   const task = replaced?.task ?? insert(store, queue, fields, { ...links });
   if (replaced === null) supersede(store, task);
   else {
+    if (task.wasReleased === true && !isSameJson(fields.payload, task.fields.payload))
+      task.idempotencyKey = derivedIdempotencyKey(task.id, Math.max(store.nowMs, task.enqueuedAtMs + 1));
     task.fields = { ...task.fields, payload: fields.payload };
     reschedule(store, task, replaced);
     task.expiresAtMs = expiryMsOf(store, queue, fields, task.scheduledAtMs);

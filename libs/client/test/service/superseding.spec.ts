@@ -49,13 +49,14 @@ describe.each([
     expect(await take()).toMatchObject({ id: newer.id });
   });
 
-  it('gives a released task no new payload', async () => {
+  it('gives a released task a new idempotency key with its new payload', async () => {
     const { tasks, write, take } = await begin();
     await write(1);
-    const { id, leaseToken } = await take();
+    const { id, leaseToken, idempotencyKey } = await take();
     await tasks.release(id, { leaseToken });
-    const newer = await write(2);
-    expect(await tasks.get(id)).toMatchObject({ state: 'CANCELLED', supersededBy: newer.id, payload: 1 });
+    expect(await write(1)).toMatchObject({ id, idempotencyKey });
+    expect(await write(2)).toMatchObject({ id, payload: 2 });
+    expect((await take()).idempotencyKey).not.toBe(idempotencyKey);
   });
 
   it('lets a running task complete', async () => {

@@ -57,11 +57,12 @@ export const changeOf = (locked: LockedTasks, outcome: Outcome): Change => {
   return { task, queue: queueOf(locked, task), ...unlessSuperseded(task, outcome) };
 };
 
-/** Turns the failure or the release of a superseded task into its cancellation (D2). Other outcomes stay as they are. */
+/** Turns the failure, release or expiry of a superseded task into its cancellation (D2). Other outcomes stay as they are. */
 export const unlessSuperseded = ({ supersededBy, lease }: LockedTask, outcome: Outcome): Outcome => {
-  if (supersededBy === null || lease === null || outcome.kind === 'completed' || outcome.kind === 'deleted')
-    return outcome;
+  if (supersededBy === null || outcome.kind === 'completed' || outcome.kind === 'deleted') return outcome;
   const cancellation = { kind: 'deleted', id: outcome.id, isCancelled: true } as const;
+  // Without a lease, the task was only reserved. It can die of its expiry, which would hold its thread.
+  if (lease === null) return outcome.kind === 'dead' ? cancellation : outcome;
   return outcome.kind === 'returned' ? cancellation : { ...cancellation, failure: outcome.failure };
 };
 

@@ -74,8 +74,10 @@ const applyDedupKeys = async (
   const known = new Map(open);
   const tasks = withLastReplacements(keyed);
   const candidates = [...new Set(tasks.filter(isReplacing))].flatMap((task): Candidate | [] => {
-    const id = open.get(keyOf(task))?.taskId ?? kept.get(keyOf(task));
-    return id === undefined ? [] : { id, task, isWindowOpen: open.has(keyOf(task)) };
+    const older = open.get(keyOf(task)) ?? kept.get(keyOf(task));
+    return older === undefined
+      ? []
+      : { id: older.taskId, digest: older.digest, task, isWindowOpen: open.has(keyOf(task)) };
   });
   for (const { task } of candidates) known.delete(keyOf(task));
   const unreplaced = sortByKeys(tasks, known);

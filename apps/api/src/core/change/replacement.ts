@@ -1,5 +1,5 @@
 /** Applies the dedup modes `replace` and `debounce` to the live tasks that have the same dedup keys. */
-import type { NewTask } from '@spool/contracts';
+import { derivedIdempotencyKey, type NewTask } from '@spool/contracts';
 import { debouncedAtMs, decideReplacement, decideSuperseding, expiryOf } from '@spool/thread-engine';
 import { hasReserved } from '../../store/leases/leases.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
@@ -8,7 +8,7 @@ import type { TaskInsert } from '../../store/tasks/task-inserts.js';
 import { updatePayloads } from '../../store/tasks/tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks } from './change-tasks.js';
-import { isSameWork, requireSameWork } from './dedup-conflicts.js';
+import { digestOf, isSameWork, requireSameWork } from './dedup-conflicts.js';
 import { loadLockedTasks, type LockedTask, type LockedTasks, type Outcome } from './locked-tasks.js';
 
 /** A task from an enqueue request, with the id of the row that it created or replaced. */
@@ -22,6 +22,8 @@ export interface StoredTask extends Pick<TaskInsert, 'enqueuedAtMs' | 'scheduled
 export interface Candidate {
   readonly id: string;
   readonly task: NewTask;
+  /** The digest of the older task's content, if it is known. */
+  readonly digest: string | null;
   readonly isWindowOpen: boolean;
 }
 
@@ -29,11 +31,17 @@ export interface Candidate {
 export interface Superseded {
   readonly id: string;
   readonly task: NewTask;
+  readonly queueId: number;
   readonly isCancelled: boolean;
 }
 
+interface Replaced extends StoredTask {
+  /** The task's new idempotency key, or null if it keeps its key. */
+  readonly newKey: string | null;
+}
+
 export interface Replacements {
-  readonly replaced: readonly StoredTask[];
+  readonly replaced: readonly Replaced[];
   readonly superseded: readonly Superseded[];
 }
 
@@ -48,9 +56,9 @@ export const replaceOlder = async (
 ): Promise<Replacements> => {
   const ids = candidates.map(({ id }) => id);
   const locked = await loadLockedTasks(transaction, ids, { areLeased: false });
-  const replaced: StoredTask[] = [];
+  const replaced: Replaced[] = [];
   const superseded: Superseded[] = [];
-  for (const { id, task, isWindowOpen } of candidates) {
+  for (const { id, task, digest, isWindowOpen } of candidates) {
     const older = locked.tasks.get(id);
     if (older === undefined) continue;
     const isReserved = hasReserved(locked.leases.get(older.threadKey ?? ''), id);
@@ -61,15 +69,21 @@ export const replaceOlder = async (
     });
     // After the window, the key only serves to find a task that must not run after the new one.
     if (!isWindowOpen && decision === 'leave') continue;
-    const mayHaveRun = older.isPossiblyRun || older.wasReleased || isReserved;
+    const mayHaveRun = older.isPossiblyRun || isReserved;
     const scheduledAtMs =
       older.queueId === queue.id
         ? decideReplacement({ mayHaveRun, ...older }, debounceOf(task, older, locked.nowMs))
         : null;
     if (scheduledAtMs !== null) {
       requireSameWork(task, older, id);
-      replaced.push({ id, task, queue, scheduledAtMs, enqueuedAtMs: locked.nowMs });
-    } else if (decision !== 'leave') superseded.push({ id, task, isCancelled: decision === 'cancel' });
+      // The handler of a released task may have spent its key, and the other system would then ignore the new payload.
+      const isKeySpent = older.wasReleased && digest !== digestOf(task);
+      const newKey = isKeySpent
+        ? derivedIdempotencyKey(id, Math.max(locked.nowMs, older.enqueuedAtMs + 1))
+        : null;
+      replaced.push({ id, task, queue, scheduledAtMs, enqueuedAtMs: locked.nowMs, newKey });
+    } else if (decision !== 'leave')
+      superseded.push({ id, task, queueId: older.queueId, isCancelled: decision === 'cancel' });
   }
   await writeReplacements(transaction, locked, { replaced, superseded });
   return { replaced, superseded };
@@ -90,7 +104,7 @@ const writeReplacements = async (
   locked: LockedTasks,
   { replaced, superseded }: Replacements,
 ): Promise<void> => {
-  const payloads = replaced.map(({ id, task: { payload } }) => ({ id, payload }));
+  const payloads = replaced.map(({ id, task: { payload }, newKey }) => ({ id, payload, newKey }));
   await updatePayloads(transaction.sql, payloads);
   const expiries = replaced
     .map(({ id, task, queue, scheduledAtMs }) => {

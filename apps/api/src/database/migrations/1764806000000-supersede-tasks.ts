@@ -4,7 +4,7 @@ const columns = [
   ['tasks', 'superseded_by', 'BIGINT NULL'],
   ['tasks', 'released', 'TINYINT NOT NULL DEFAULT 0'],
   ['finished_tasks', 'superseded_by', 'BIGINT NULL'],
-  ['dedup_keys', 'window_ends_at', 'DATETIME(3) NULL'],
+  ['dedup_keys', 'kept_until', 'DATETIME(3) NULL'],
 ] as const;
 
 /**

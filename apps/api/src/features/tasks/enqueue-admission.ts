@@ -191,7 +191,9 @@ export const findRefusalsOfFull = async (
     sql,
     limited.map(({ queue }) => queue.id),
   );
-  return limited.flatMap((part) =>
-    refusalsOfFull(part.queue, live.get(part.queue.id) ?? 0, part.calls, part),
-  );
+  return limited.flatMap((part) => {
+    const { queue, superseded, calls } = part;
+    const cancelled = superseded.filter(({ isCancelled, queueId }) => isCancelled && queueId === queue.id);
+    return refusalsOfFull(queue, (live.get(queue.id) ?? 0) - cancelled.length, calls, part);
+  });
 };

@@ -109,11 +109,17 @@ export const countRanPast = async (
   return { counts, lookedBackToMs: reaches.length === 0 ? null : Math.max(...reaches) };
 };
 
+const memberColumns = `t.id, t.scheduled_at, t.restarted_from,
+    IF(t.attempt = 0 AND t.restarted_from IS NULL, NULL, ${firstTokenOf('t')}) AS first_token`;
 const selectDueMembers = `
-  SELECT t.id, t.scheduled_at, t.restarted_from,
-    IF(t.attempt = 0 AND t.restarted_from IS NULL, NULL, ${firstTokenOf('t')}) AS first_token
+  SELECT ${memberColumns}
   FROM tasks t FORCE INDEX (tasks_line) WHERE t.thread_key = ? AND t.scheduled_at <= ?
   ORDER BY t.scheduled_at DESC, t.id DESC LIMIT ?`;
+/** A retry that blocks its thread runs before a restart, however late it is due. */
+const selectLatePinned = `
+  SELECT ${memberColumns}
+  FROM threads h FORCE INDEX (PRIMARY) STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = h.front_task_id
+  WHERE h.thread_key = ? AND h.pinned AND t.scheduled_at > ?`;
 
 interface MemberRow {
   id: string;
@@ -123,7 +129,7 @@ interface MemberRow {
 }
 
 /**
- * Counts, per thread, the due tasks that originally came after a dead task, but would run before its restart. Ignores a
+ * Counts, per thread, the tasks that originally came after a dead task, but would run before its restart. Ignores a
  * dead task that has put its thread on hold, because the restart of such a task runs first.
  */
 export const countLaterAhead = async (
@@ -136,12 +142,12 @@ export const countLaterAhead = async (
     [...threads].map(async ([threadKey, tasks]) => {
       const dead = tasks.filter(({ holdsThread }) => !holdsThread);
       if (dead.length === 0) return;
-      const rows = await sql.rows<MemberRow>(selectDueMembers, [
-        Buffer.from(threadKey, 'hex'),
-        new Date(nowMs),
-        rowsForEach(threads, membersCounted),
+      const values = [Buffer.from(threadKey, 'hex'), new Date(nowMs)];
+      const rows = await Promise.all([
+        sql.rows<MemberRow>(selectDueMembers, [...values, rowsForEach(threads, membersCounted)]),
+        sql.rows<MemberRow>(selectLatePinned, values),
       ]);
-      const members = rows.map((row) => ({
+      const members = rows.flat().map((row) => ({
         id: row.id,
         scheduledAtMs: row.scheduled_at.getTime(),
         restartedFrom: row.restarted_from,

@@ -51,10 +51,13 @@ export const byIds =
   ];
 
 /** An expired row of a table with keys in queues. */
-export interface ExpiredKey {
+interface ExpiredKey {
   readonly queue_id: number;
   readonly bytes: Buffer;
 }
+
+/** An expired row with all its columns. */
+export type ExpiredRow = ExpiredKey & Readonly<Record<string, unknown>>;
 
 /** The parameter for `keysInQueues` that lists these rows. */
 export const keyRows = (rows: readonly ExpiredKey[]): string =>
@@ -65,10 +68,10 @@ export const keyRows = (rows: readonly ExpiredKey[]): string =>
  * `limit` expired rows, and returns their number. `renew` gets the locked rows first, and can save a row
  * by raising its `expires_at`.
  */
-export const pruningByExpiry = <Row extends ExpiredKey>(
+export const pruningByExpiry = (
   table: string,
   column: string,
-  renew?: (sql: Sql, expired: readonly Row[]) => Promise<void>,
+  renew?: (sql: Sql, expired: readonly ExpiredRow[]) => Promise<void>,
 ): ((sql: Sql, limit: number) => Promise<number>) => {
   const selectExpired = `
     SELECT queue_id, ${column} AS bytes FROM ${table} FORCE INDEX (${table}_by_expiry)
@@ -80,7 +83,7 @@ export const pruningByExpiry = <Row extends ExpiredKey>(
   const byKeys = (rows: readonly ExpiredKey[]): Prepared => [selectByKey, [keyRows(rows)]];
   const deleteExpired = deletionOfExpired(table, column);
   return async (sql, limit) => {
-    const rows = await lockOldest<ExpiredKey, Row>(sql, [selectExpired, []], byKeys, limit);
+    const rows = await lockOldest<ExpiredKey, ExpiredRow>(sql, [selectExpired, []], byKeys, limit);
     await renew?.(sql, rows);
     for (const [queueId, expired] of groupBy(rows, (row) => row.queue_id))
       await sql.change(

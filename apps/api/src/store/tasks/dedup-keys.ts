@@ -3,28 +3,30 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
 import { keysInQueues } from '../sql/deletions.js';
 import { sortedBytes } from '../sql/key-lists.js';
-import { type ExpiredKey, keyRows, pruningByExpiry } from '../sql/pruning.js';
+import { type ExpiredRow, keyRows, pruningByExpiry } from '../sql/pruning.js';
 import { locateTasks } from './tasks.js';
 
 const noTask = '0';
+/** `kept_until` of a key that may outlast its window. The window is over once that column equals `expires_at`. */
+const notYetPostponed = new Date(0);
 const lockKeys = (count: number): string => `
   INSERT INTO dedup_keys (queue_id, dedup_key, task_id, expires_at)
   VALUES ${Array.from({ length: count }, () => `(?, ?, ${noTask}, NOW(3))`).join(', ')}
   ON DUPLICATE KEY UPDATE task_id = task_id`;
 const selectKeys = (queueCount: number): string => `
-  SELECT /* any order */ queue_id, dedup_key, task_id, digest, window_ends_at IS NOT NULL AS is_kept,
-    COALESCE(window_ends_at, expires_at) > NOW(3) AS is_open
+  SELECT /* any order */ queue_id, dedup_key, task_id, digest, kept_until IS NOT NULL AS is_kept,
+    expires_at > NOW(3) AND NOT (expires_at <=> kept_until) AS is_open
   FROM dedup_keys FORCE INDEX (PRIMARY)
   WHERE ${Array<string>(queueCount).fill('queue_id = ? AND dedup_key IN (?)').join(' OR ')}`;
 const storeKeys =
-  'INSERT INTO dedup_keys (queue_id, dedup_key, task_id, expires_at, digest, window_ends_at) VALUES ? ' +
+  'INSERT INTO dedup_keys (queue_id, dedup_key, task_id, expires_at, digest, kept_until) VALUES ? ' +
   'ON DUPLICATE KEY UPDATE task_id = VALUES(task_id), expires_at = VALUES(expires_at), digest = VALUES(digest), ' +
-  'window_ends_at = VALUES(window_ends_at)';
+  'kept_until = VALUES(kept_until)';
 /** A key that outlasts its window is looked at again after 10 minutes. */
 const postponeKeys = `
   UPDATE ${keysInQueues} j
   STRAIGHT_JOIN dedup_keys d FORCE INDEX (PRIMARY) ON d.queue_id = j.queue AND d.dedup_key = UNHEX(j.hex)
-  SET d.expires_at = NOW(3) + INTERVAL 10 MINUTE`;
+  SET d.expires_at = NOW(3) + INTERVAL 10 MINUTE, d.kept_until = NOW(3) + INTERVAL 10 MINUTE`;
 
 interface KeyRow {
   queue_id: number;
@@ -62,8 +64,8 @@ export interface QueueKey {
 export interface StoredKeys {
   /** The task that first used each key whose window is open. */
   readonly open: Map<string, KnownTask>;
-  /** The task id of each key that `replace` or `debounce` has stored, and whose window has closed. */
-  readonly kept: Map<string, string>;
+  /** The task of each key that `replace` or `debounce` has stored, and whose window has closed. */
+  readonly kept: Map<string, KnownTask>;
 }
 
 /** Locks dedup keys in sorted order, and returns the stored ones by queue id. */
@@ -84,8 +86,9 @@ export const lockDedupKeys = async (
   for (const row of rows) {
     if (row.task_id === noTask) continue;
     const [ofQueue, key] = [stored.get(row.queue_id), row.dedup_key.toString('utf8')];
-    if (Number(row.is_open) === 1) ofQueue?.open.set(key, { taskId: row.task_id, digest: digestOf(row) });
-    else if (Number(row.is_kept) === 1) ofQueue?.kept.set(key, row.task_id);
+    const task = { taskId: row.task_id, digest: digestOf(row) };
+    if (Number(row.is_open) === 1) ofQueue?.open.set(key, task);
+    else if (Number(row.is_kept) === 1) ofQueue?.kept.set(key, task);
   }
   return stored;
 };
@@ -112,27 +115,22 @@ export const openDedupWindows = (sql: Sql, windows: readonly DedupWindow[]): voi
       taskId,
       new Date(expiresAtMs),
       storedDigest(taskId, digest),
-      isKeptWhileLive ? new Date(expiresAtMs) : null,
+      isKeptWhileLive ? notYetPostponed : null,
     ]);
   sql.defer(storeKeys, [rows]);
 };
 
-interface ExpiredDedupKey extends ExpiredKey {
-  readonly task_id: string;
-  readonly window_ends_at: Date | null;
-}
-
-const postponeKeysOfLiveTasks = async (sql: Sql, expired: readonly ExpiredDedupKey[]): Promise<void> => {
-  const kept = expired.filter((row) => row.window_ends_at !== null);
+const postponeKeysOfLiveTasks = async (sql: Sql, expired: readonly ExpiredRow[]): Promise<void> => {
+  const kept = expired.filter((row) => row['kept_until'] !== null);
   const liveIds = new Set(
     idsOf(
       await locateTasks(
         sql,
-        kept.map((row) => row.task_id),
+        kept.map((row) => String(row['task_id'])),
       ),
     ),
   );
-  const ofLive = kept.filter((row) => liveIds.has(row.task_id));
+  const ofLive = kept.filter((row) => liveIds.has(String(row['task_id'])));
   if (ofLive.length > 0) await sql.change(postponeKeys, [keyRows(ofLive)]);
 };
 

@@ -248,16 +248,22 @@ export const readPayloads = async (sql: Sql, ids: readonly string[]): Promise<Ma
 };
 
 const updatePayloadsById = `
-  UPDATE ${rowTable({ id: 'BIGINT', payload: 'MEDIUMTEXT CHARACTER SET utf8mb4', bytes: 'INT' })} j
-  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id SET t.payload = j.payload, t.payload_bytes = j.bytes`;
+  UPDATE ${rowTable({ id: 'BIGINT', payload: 'MEDIUMTEXT CHARACTER SET utf8mb4', bytes: 'INT', renewed: 'VARCHAR(48) CHARACTER SET ascii' })} j
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
+  SET t.payload = j.payload, t.payload_bytes = j.bytes, t.idempotency_key = COALESCE(j.renewed, t.idempotency_key)`;
 
-/** Replaces the payloads of locked tasks. */
+/** Replaces the payloads of locked tasks, and their idempotency keys unless `newKey` is null. */
 export const updatePayloads = (
   sql: Sql,
-  tasks: readonly { readonly id: string; readonly payload: string }[],
+  tasks: readonly { readonly id: string; readonly payload: string; readonly newKey: string | null }[],
 ): Promise<void> =>
   deferRows(
     sql,
     updatePayloadsById,
-    tasks.map(({ id, payload }) => ({ id, payload, bytes: Buffer.byteLength(payload) })),
+    tasks.map(({ id, payload, newKey }) => ({
+      id,
+      payload,
+      bytes: Buffer.byteLength(payload),
+      renewed: newKey,
+    })),
   );

@@ -13,7 +13,9 @@ const setUp = async (given, configuration = {}) => {
   const send = async (rows, calls = here) => (await post(rows.map(rowOf), calls)).tasks;
   const payloads = async () => {
     const tasks = await here.tasks({ queue, state: 'ENQUEUED' });
-    return (await Promise.all(tasks.map(({ id }) => here.task(id)))).map(({ payload }) => payload).sort();
+    return (await Promise.all(tasks.map(({ id }) => here.task(id))))
+      .map(({ payload }) => payload)
+      .sort((left, right) => left - right);
   };
   return { queue, rowOf, post, send, payloads };
 };
@@ -26,7 +28,7 @@ describe('An outboxKey (D4)', () => {
     const [{ id }] = await send([1, 2]);
     await send([3]);
     expect(await send([1], elsewhere)).toMatchObject([{ id, payload: 3, deduplicated: true }]);
-    expect(await send([1, 2, 3, 4])).toMatchObject(Array(4).fill({ id, payload: 4 }));
+    expect(await send([1, 2, 3, 4])).toMatchObject([1, 2, 3, 4].map(() => ({ id, payload: 4 })));
     const running = await here.takeOne(queue);
     await send([2, 4]);
     expect(await payloads()).toEqual([]);

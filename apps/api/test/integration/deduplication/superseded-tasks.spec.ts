@@ -1,9 +1,10 @@
 // @eachServer The servers differ in how they lock rows.
 import { describe, expect, it } from '@jest/globals';
 import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
-import { expireLeases, sweepOnce } from '@spool/test-bed/support/eventually.js';
+import { expireLeases, sweepOnce, until } from '@spool/test-bed/support/eventually.js';
 import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { hourMs, idsOf, noBackoff, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
+import { ExpireTasks } from '../../../src/features/tasks/expire-tasks.job.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 
@@ -40,7 +41,7 @@ const expectOnly = async (queue, first, second) => {
 };
 
 const closeWindow = async ({ id }) => {
-  const past = "expires_at = '2020-01-01', window_ends_at = IF(window_ends_at IS NULL, NULL, '2020-01-01')";
+  const past = "expires_at = '2020-01-01'";
   await byHand(spool, `UPDATE dedup_keys SET ${past} WHERE task_id = ?`, [id]);
   await sweepOnce(spool);
 };
@@ -57,9 +58,9 @@ describe('An older task that waits for its retry (D2)', () => {
     await expectOnly(queue, first, await edit(2));
   });
 
-  it('is cancelled after a release too, because its idempotency key may be spent', async () => {
-    const { queue, edit, first } = await startFirst();
-    await here.release([first]);
+  it('makes room for the newer task in a full queue', async () => {
+    const { queue, edit, first } = await startFirst({ limits: { maxLive: 1 } });
+    await here.fail([first]);
     await expectOnly(queue, first, await edit(2));
   });
 
@@ -159,6 +160,23 @@ describe('An older task that is running (D2)', () => {
     }
   });
 
+  it('holds no thread if it expires after it was only reserved', async () => {
+    const queue = await here.makeQueue({ lookahead: 5, onDeath: 'hold', retryOrder: 'block' });
+    const task = { threadId: queue, dedupKey: 'record', ...modes[0] };
+    const [, first] = await here.enqueueBatch(queue, [
+      { threadId: queue },
+      { ...task, payload: 1, ttlMs: hourMs },
+    ]);
+    const ahead = await here.takeOne(queue, { lookahead: 5 });
+    const second = await here.enqueue(queue, { ...task, payload: 2 });
+    await here.complete([ahead]);
+    await byHand(spool, "UPDATE tasks SET expiry = '2020-01-01' WHERE id = ?", [first.id]);
+    await byHand(spool, "UPDATE expiry_checks SET check_at = '2020-01-01' WHERE task_id = ?", [first.id]);
+    await spool.application.app.get(ExpireTasks).run();
+    await until('the expiry', async () => (await here.task(first.id)).state !== 'ENQUEUED');
+    await expectOnly(queue, first, second);
+  });
+
   it('is cancelled by its failure if it was only reserved', async () => {
     const queue = await here.makeQueue({ lookahead: 5 });
     const task = { threadId: queue, dedupKey: 'record', ...modes[0] };
@@ -172,6 +190,23 @@ describe('An older task that is running (D2)', () => {
   });
 });
 
+describe('A released task (D1)', () => {
+  it('is replaced in its place, and gets a new idempotency key with another payload', async () => {
+    const { edit, first } = await startFirst();
+    const [{ scheduledAt }] = await here.release([first], { delayMs: hourMs });
+    const { id, idempotencyKey } = first;
+    expect(await edit(1)).toMatchObject({ id, scheduledAt, idempotencyKey });
+    const replaced = await edit(2);
+    expect(replaced).toMatchObject({
+      id,
+      scheduledAt,
+      payload: 2,
+      idempotencyKey: expect.stringMatching(/^task_/),
+    });
+    expect(replaced.idempotencyKey).not.toBe(idempotencyKey);
+  });
+});
+
 describe('A waiting task whose window has closed', () => {
   const waitBeyondWindow = async (given = {}) => {
     const queue = await here.makeQueue();
@@ -182,6 +217,14 @@ describe('A waiting task whose window has closed', () => {
       (await here.call('POST', `/v1/queues/${queue}/tasks`, { ...task, payload: 2, ...changes })).body;
     return { queue, first, send };
   };
+
+  it('has a window again once a writer that knows only expires_at has renewed the key', async () => {
+    const { first, send } = await waitBeyondWindow();
+    await byHand(spool, 'UPDATE dedup_keys SET expires_at = NOW(3) + INTERVAL 1 HOUR WHERE task_id = ?', [
+      first.id,
+    ]);
+    expect(await send({ payload: 1, dedupMode: 'keep' })).toMatchObject({ id: first.id, deduplicated: true });
+  });
 
   it('is still replaced in its place', async () => {
     const { first, send } = await waitBeyondWindow();

@@ -68,6 +68,14 @@ describe('The preview of a restart', () => {
     expect(await laterTasksOf(queue)).toEqual([1, 0]);
   });
 
+  it('counts a later task whose retry blocks the thread', async () => {
+    const [queue, threadId] = [await here.makeQueue({ retryOrder: 'block' }), freshName('thread')];
+    await makeDead(here, queue, [{ threadId }]);
+    await here.enqueue(queue, { threadId });
+    await here.fail([await here.takeOne(queue)], { retryAfterMs: hourMs });
+    expect(await laterTasksOf(queue)).toEqual([0, 1]);
+  });
+
   it('still counts a later task after the restart has died again', async () => {
     const [queue, threadId] = [await here.makeQueue(), freshName('thread')];
     const [id = ''] = await makeDead(here, queue, [{ threadId }]);

@@ -1,4 +1,10 @@
-import { counted, limits, type OperationAction, type OperationPreview } from '@spool/contracts';
+import {
+  counted,
+  limits,
+  type OperationAction,
+  type OperationPreview,
+  type PreviewedThread,
+} from '@spool/contracts';
 
 const maxNamedThreads = 5;
 
@@ -7,24 +13,31 @@ export const previewPageOf = (action: OperationAction) => ({
   limit: action === 'restart' ? limits.listItems : 1,
 });
 
+const describeThreads = (
+  threads: readonly PreviewedThread[],
+  state: string,
+  countOf: (thread: PreviewedThread) => number,
+): string[] => {
+  const found = threads.filter((thread) => countOf(thread) > 0);
+  if (found.length === 0) return [];
+  const named = found.slice(0, maxNamedThreads).map((thread) => `${countOf(thread)} in ${thread.threadId}`);
+  if (found.length > named.length) named.push('…');
+  return [`In ${counted(found.length, 'thread')}, later tasks ${state} (${named.join(', ')}).`];
+};
+
 /** Says in which threads a restart would run after later tasks, and what was not searched. Null if all is in order. */
 export const describeRanPast = (preview: OperationPreview): string | null => {
   const { action, threads, threadCount, lookedBackTo } = preview;
   if (action !== 'restart') return null;
-  const overtaken = threads.items.filter(({ ranPast }) => ranPast > 0);
-  const named = overtaken
-    .slice(0, maxNamedThreads)
-    .map(({ threadId, ranPast }) => `${ranPast} in ${threadId}`);
-  if (overtaken.length > named.length) named.push('…');
-  const sentences: string[] = [];
-  if (overtaken.length > 0)
-    sentences.push(
-      `In ${counted(overtaken.length, 'thread')}, later tasks have already completed (${named.join(', ')}).`,
-      'The restarted tasks would run after them, and could overwrite newer data.',
-    );
+  const sentences = [
+    ...describeThreads(threads.items, 'have already completed', ({ ranPast }) => ranPast),
+    ...describeThreads(threads.items, 'are waiting or running', ({ laterAhead = 0 }) => laterAhead),
+  ];
+  if (sentences.length > 0)
+    sentences.push('The restarted tasks would run after them, and could overwrite newer data.');
   if (threads.nextCursor !== null)
     sentences.push(
-      `Only the first ${threads.items.length} of ${threadCount} threads were searched for later tasks that have completed.`,
+      `Only the first ${threads.items.length} of ${threadCount} threads were searched for later tasks.`,
     );
   if (lookedBackTo !== null)
     sentences.push(`Later tasks that completed before ${lookedBackTo} were not searched for.`);

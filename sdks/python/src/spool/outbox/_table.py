@@ -102,7 +102,11 @@ def _generate_key(now_ms: int) -> str:
 def make_row(queue: str, task: NewTask, codec: Codec) -> Row:
     """Check the task now, because a row that is refused later holds back its thread."""
     checked_queue(queue, _checks.instance("A task", task, NewTask))
-    if task.dedup_mode not in (None, "keep") and task.thread_id is None:
+    members = encode_task(task, codec)
+    replaces = task.dedup_mode not in (None, "keep")
+    if replaces and members.get("dedupWindowMs") == 0:
+        raise ValueError("A dedup_mode needs a dedup_window above 0.")
+    if replaces and task.thread_id is None:
         raise ValueError(
             "In an outbox, a task that replaces or debounces needs a thread_id, "
             "because only a thread keeps rows in order."
@@ -110,7 +114,7 @@ def make_row(queue: str, task: NewTask, codec: Codec) -> Row:
     now_ms = time.time_ns() // 1_000_000
     # The relay adds the window for which Spool remembers the row.
     identity = {"dedupKey" if task.dedup_key is None else "outboxKey": _generate_key(now_ms)}
-    return Row(queue, task.thread_id, _json.write(encode_task(task, codec) | identity), now_ms)
+    return Row(queue, task.thread_id, _json.write(members | identity), now_ms)
 
 
 def make_rows(queue: str, tasks: Iterable[NewTask], codec: Codec) -> list[Row]:

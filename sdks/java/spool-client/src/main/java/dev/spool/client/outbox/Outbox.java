@@ -129,7 +129,7 @@ public final class Outbox {
   public String toJson(String queue, NewTask task) {
     String key = GeneratedKey.at(System.currentTimeMillis());
     if (task.dedupMode() != NewTask.DedupMode.KEEP) {
-      requireKeyAndThread(task);
+      checkReplacement(task);
     }
     if (task.dedupKey().isEmpty()) {
       Duration window =
@@ -159,9 +159,12 @@ public final class Outbox {
     return texts;
   }
 
-  private static void requireKeyAndThread(NewTask task) {
+  private static void checkReplacement(NewTask task) {
     if (task.dedupKey().isEmpty()) {
       throw new IllegalArgumentException("A dedupMode needs a dedupKey.");
+    }
+    if (task.dedupWindow().filter(Duration::isZero).isPresent()) {
+      throw new IllegalArgumentException("A dedupMode needs a dedup window above 0.");
     }
     if (task.threadId().isEmpty()) {
       throw new IllegalArgumentException(

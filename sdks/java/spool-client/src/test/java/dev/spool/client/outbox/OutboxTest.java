@@ -77,6 +77,9 @@ class OutboxTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> rowOf(task.withDedupKey("k")))
         .withMessageContaining("needs a threadId");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> rowOf(task.withDedupKey("k").withDedupWindow(Duration.ZERO)))
+        .withMessageContaining("above 0");
     assertThat(rowOf(task.withDedupKey("k").withThreadId("t"))).contains("'dedupMode':'replace'");
   }
 
