@@ -7,7 +7,7 @@ import { firstTokenOf } from '../dead-tasks/first-runs.js';
 import { type Completion, readFinishedHours, selectCompletions } from '../search/finished-by-thread.js';
 import { idList, idTable, idValues } from '../sql/key-lists.js';
 import { latestRun } from '../threads/thread-runs.js';
-import { membersCounted, type SelectedTask, tasksAThread } from './restart-previews.js';
+import { fromLatePinned, membersCounted, type SelectedTask, tasksAThread } from './restart-previews.js';
 
 /** Map from thread key to the thread's selected dead tasks. */
 type DeadByThread = ReadonlyMap<string, readonly SelectedTask[]>;
@@ -115,11 +115,7 @@ const selectDueMembers = `
   SELECT ${memberColumns}
   FROM tasks t FORCE INDEX (tasks_line) WHERE t.thread_key = ? AND t.scheduled_at <= ?
   ORDER BY t.scheduled_at DESC, t.id DESC LIMIT ?`;
-/** A retry that blocks its thread runs before a restart, however late it is due. */
-const selectLatePinned = `
-  SELECT ${memberColumns}
-  FROM threads h FORCE INDEX (PRIMARY) STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = h.front_task_id
-  WHERE h.thread_key = ? AND h.pinned AND t.scheduled_at > ?`;
+const selectLatePinned = `SELECT ${memberColumns} ${fromLatePinned}`;
 
 interface MemberRow {
   id: string;

@@ -127,12 +127,18 @@ export interface ThreadSurroundings {
 const countMembers = (comparison: string): string => `(SELECT COUNT(*) FROM (
   SELECT 1 FROM tasks m FORCE INDEX (tasks_line)
   WHERE m.thread_key = ? AND m.scheduled_at ${comparison} ? LIMIT ${membersCounted}) counted)`;
-const surroundings = `SELECT ? AS hex, ${countMembers('<=')} AS ahead, ${countMembers('>')} AS behind`;
+/** Selects the retry `t` that blocks a thread and is not due yet. It runs before a restart all the same. */
+export const fromLatePinned = `
+  FROM threads h FORCE INDEX (PRIMARY) STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = h.front_task_id
+  WHERE h.thread_key = ? AND h.pinned AND t.scheduled_at > ?`;
+const surroundings = `SELECT ? AS hex, ${countMembers('<=')} AS ahead, ${countMembers('>')} AS behind,
+  (SELECT COUNT(*) ${fromLatePinned}) AS pinned`;
 
 interface SurroundingsRow {
   hex: string | Buffer;
   ahead: string | number;
   behind: string | number;
+  pinned: string | number;
 }
 
 /**
@@ -148,11 +154,14 @@ export const readSurroundings = async (
   const now = new Date(nowMs);
   const parameters = firsts.flatMap(({ threadKey }) => {
     const key = Buffer.from(threadKey, 'hex');
-    return [threadKey, key, now, key, now];
+    return [threadKey, key, now, key, now, key, now];
   });
   const statement = firsts.map(() => surroundings).join(' UNION ALL ');
   const rows = await sql.rows<SurroundingsRow>(statement, parameters);
   return new Map(
-    rows.map(({ hex, ahead, behind }) => [hex.toString(), { ahead: Number(ahead), behind: Number(behind) }]),
+    rows.map(({ hex, ahead, behind, pinned }) => [
+      hex.toString(),
+      { ahead: Number(ahead) + Number(pinned), behind: Number(behind) - Number(pinned) },
+    ]),
   );
 };
