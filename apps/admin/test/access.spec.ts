@@ -156,7 +156,8 @@ describe('a viewer', () => {
     await stage.open(`/tasks/${deadId}?tab=audit`, viewer);
     for (const name of ['Restart', 'Edit and restart']) await expectRefused(page, name, 'operate');
     await expectRefusedInMenu(page, 'Delete', 'operate');
-    await expectShown(page.getByText('This needs the permission “admin”.'));
+    await expectShown(page.getByRole('tab', { name: 'Payload', selected: true }));
+    await expectGone(page.getByRole('tab', { name: 'Audit' }));
     for (const path of ['/audit', '/settings?part=operators', '/settings?part=keys']) {
       await stage.open(path, viewer);
       await expectShown(page.getByRole('heading', { name: 'You may not see this' }));

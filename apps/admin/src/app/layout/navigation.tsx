@@ -16,6 +16,7 @@ import {
 } from '@tabler/icons-react';
 import { Link, useLocation, useNavigate } from '@tanstack/react-router';
 import { useDeadCount } from '../../api/queue-names.js';
+import { useMayOpen } from '../../features/addresses/page-access.js';
 import { useKeyCommands } from '../../ui/keys.js';
 
 const groups = [
@@ -51,8 +52,11 @@ const groups = [
 /** The audit log is a view of Activity, and has no entry of its own. */
 const auditLog = { to: '/audit', label: 'Audit log', key: 'a', icon: IconHistory } as const;
 
-/** The pages that the palette offers. The keys `g` and `key` open a page. */
-export const navigationItems = [...groups.flatMap(({ items }) => [...items]), auditLog];
+/** The pages that the palette offers to the operator. The keys `g` and `key` open a page. */
+export const useNavigationItems = () => {
+  const mayOpen = useMayOpen();
+  return [...groups.flatMap(({ items }) => [...items]), auditLog].filter(({ to }) => mayOpen(to));
+};
 
 const DeadCount = () => {
   const count = useDeadCount();
@@ -68,6 +72,7 @@ const DeadCount = () => {
 /** The main navigation. */
 export const Navigation = ({ onNavigate }: { readonly onNavigate: () => void }) => {
   const isInAuditLog = useLocation({ select: ({ pathname }) => pathname === auditLog.to });
+  const mayOpen = useMayOpen();
   return (
     <nav aria-label="Main" className="app-nav" id="main-navigation">
       {groups.map(({ title, items }) => (
@@ -78,21 +83,23 @@ export const Navigation = ({ onNavigate }: { readonly onNavigate: () => void }) 
             </span>
           )}
           <ul aria-label={title ?? undefined}>
-            {items.map(({ to, label, icon: Icon }) => (
-              <li key={to}>
-                <Link
-                  to={to}
-                  activeOptions={{ exact: to === '/' }}
-                  aria-current={to === '/activity' && isInAuditLog ? 'page' : undefined}
-                  title={label}
-                  onClick={onNavigate}
-                >
-                  <Icon size={16} stroke={1.5} aria-hidden />
-                  <span className="nav-label">{label}</span>
-                  {to === '/dlq' && <DeadCount />}
-                </Link>
-              </li>
-            ))}
+            {[...items]
+              .filter(({ to }) => mayOpen(to))
+              .map(({ to, label, icon: Icon }) => (
+                <li key={to}>
+                  <Link
+                    to={to}
+                    activeOptions={{ exact: to === '/' }}
+                    aria-current={to === '/activity' && isInAuditLog ? 'page' : undefined}
+                    title={label}
+                    onClick={onNavigate}
+                  >
+                    <Icon size={16} stroke={1.5} aria-hidden />
+                    <span className="nav-label">{label}</span>
+                    {to === '/dlq' && <DeadCount />}
+                  </Link>
+                </li>
+              ))}
           </ul>
         </div>
       ))}
@@ -109,7 +116,7 @@ export const useNavigationKeys = (): void => {
   const navigate = useNavigate();
   useKeyCommands('Everywhere', [
     { keys: '/', description: 'Filter the list', run: focusFilter },
-    ...navigationItems.map(({ to, label, key }) => ({
+    ...useNavigationItems().map(({ to, label, key }) => ({
       keys: `g ${key}`,
       description: `Go to ${label}`,
       run: () => void navigate({ to }),

@@ -15,6 +15,7 @@ import { useLive } from '../../api/live/live-updates.js';
 import { useAllOverrides } from '../../api/overrides.js';
 import { useMissingPermission } from '../../api/session.js';
 import { filterOf, useFirstMatches, useSuggestions } from '../../api/tasks.js';
+import { useMayOpen } from '../../features/addresses/page-access.js';
 import { errorLine } from '../../features/errors/error-text.js';
 import { useKeyResumption } from '../../features/overrides/resume-key.js';
 import { describeError } from '../../features/reads/query-result.js';
@@ -25,7 +26,7 @@ import { usePageCommands } from '../../ui/page/page.js';
 import { showMarks } from '../../ui/text/direction-marks.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import { setZone, useZone, zoneName } from '../../ui/time/time.js';
-import { navigationItems } from '../layout/navigation.js';
+import { useNavigationItems } from '../layout/navigation.js';
 import { offerReload } from '../layout/reload.js';
 import {
   isNamedBy,
@@ -263,12 +264,32 @@ export const useIdActions = (text: string, found: readonly Action[]): Action[] =
   return all.filter(({ label = '' }) => found.every((other) => other.label !== label && other.id !== label));
 };
 
+const settingsForms = [
+  { label: 'Create an operator', part: 'operators' },
+  { label: 'Create an API key', part: 'keys' },
+] as const;
+
+/** The forms of new things that the operator may create. */
+const useCreateActions = (): Action[] => {
+  const navigate = useNavigate();
+  const mayOpen = useMayOpen();
+  if (useMissingPermission('admin') !== null) return [];
+  return [
+    action('Create a queue', () => void navigate({ to: '/queues', search: { create: 'yes' } })),
+    ...settingsForms
+      .filter(({ part }) => mayOpen(`/settings?part=${part}`))
+      .map(({ label, part }) =>
+        action(label, () => void navigate({ to: '/settings', search: { part, create: 'yes' } })),
+      ),
+  ];
+};
+
 export const useCommandActions = (): Group[] => {
   const navigate = useNavigate();
   const { setColorScheme } = useMantineColorScheme();
   const { state, pause, resume } = useLive();
   const otherZone = useZone() === 'utc' ? 'local' : 'utc';
-  const pages = navigationItems.map(({ to, label, icon: Icon }) => ({
+  const pages = useNavigationItems().map(({ to, label, icon: Icon }) => ({
     id: to,
     label,
     leftSection: <Icon size={16} stroke={1.5} />,
@@ -280,15 +301,7 @@ export const useCommandActions = (): Group[] => {
     {
       group: 'Commands',
       actions: [
-        action('Create a queue', () => void navigate({ to: '/queues', search: { create: 'yes' } })),
-        action(
-          'Create an operator',
-          () => void navigate({ to: '/settings', search: { part: 'operators', create: 'yes' } }),
-        ),
-        action(
-          'Create an API key',
-          () => void navigate({ to: '/settings', search: { part: 'keys', create: 'yes' } }),
-        ),
+        ...useCreateActions(),
         state === 'paused' ? action('Resume live updates', resume) : action('Pause live updates', pause),
         action(`Show times in ${zoneName(otherZone)}`, () => setZone(otherZone)),
         action('Light colours', () => setColorScheme('light')),

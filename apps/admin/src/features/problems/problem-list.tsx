@@ -13,6 +13,7 @@ import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { IsolatedText } from '../../ui/text/text.js';
 import { TaskLink } from '../addresses/links.js';
+import { useMayOpen } from '../addresses/page-access.js';
 import { AuthoredText } from '../reads/authored-text.js';
 import { ErrorProblem } from './error-problem.js';
 import { writeOutagesOf } from './problem-count.js';
@@ -139,17 +140,24 @@ export const WriteOutages = ({ problems }: { readonly problems: HealthProblems }
 };
 
 /** The alert channels that fail, as problems. */
-export const FailingChannelList = ({ channels }: { readonly channels: readonly FailingChannel[] }) => (
-  <ul className="problem-list">
-    {channels.map(({ channel, message }) => (
-      <ProblemItem key={channel} severity="warning" harm="review">
-        <Link to="/alerts" search={{ open: channel }}>
-          <IsolatedText text={message} />
-        </Link>
-      </ProblemItem>
-    ))}
-  </ul>
-);
+export const FailingChannelList = ({ channels }: { readonly channels: readonly FailingChannel[] }) => {
+  const hasLinks = useMayOpen()('/alerts');
+  return (
+    <ul className="problem-list">
+      {channels.map(({ channel, message }) => (
+        <ProblemItem key={channel} severity="warning" harm="review">
+          {hasLinks ? (
+            <Link to="/alerts" search={{ open: channel }}>
+              <IsolatedText text={message} />
+            </Link>
+          ) : (
+            <IsolatedText text={message} />
+          )}
+        </ProblemItem>
+      ))}
+    </ul>
+  );
+};
 
 /** Says that a list of problems is cut. */
 export const UnlistedProblems = ({ problems: { more } }: { readonly problems: HealthProblems }) =>

@@ -4,7 +4,6 @@ import type { TaskDetail, TaskLog } from '@spool/contracts';
 import { IconHelpCircle } from '@tabler/icons-react';
 import type { ReactNode } from 'react';
 import { useAudit } from '../../api/access.js';
-import { useMissingPermission } from '../../api/session.js';
 import { hasChain, useExplanation, useTaskLog, useTaskWithChain } from '../../api/tasks.js';
 import { serviceUrl } from '../../ui/base-path.js';
 import { CopyText } from '../../ui/buttons/buttons.js';
@@ -15,6 +14,7 @@ import { UntrustedBlock } from '../../ui/text/text.js';
 import { useNow } from '../../ui/time/time.js';
 import { auditColumns } from '../activity/audit-columns.js';
 import { TaskLink } from '../addresses/links.js';
+import { useMayOpen } from '../addresses/page-access.js';
 import type { TaskTab } from '../addresses/search.js';
 import { ErrorCause } from '../errors/error-cause.js';
 import { PendingNotice } from '../operations/pending-operations.js';
@@ -153,18 +153,13 @@ export const AuditEntries = ({ id }: { readonly id: string }) => (
   />
 );
 
-const AuditTab = ({ id }: { readonly id: string }) => {
-  const missing = useMissingPermission('admin');
-  return missing === null ? <AuditEntries id={id} /> : <p className="section-text">{missing}</p>;
-};
-
 interface TabContent {
   readonly tab: TaskTab;
   readonly label: string;
   readonly body: ReactNode;
 }
 
-const tabsOf = (task: TaskDetail): TabContent[] => {
+const tabsOf = (task: TaskDetail, hasAudit: boolean): TabContent[] => {
   const { id, state, result, resultError, history } = task;
   const error = lastErrorOf(task);
   const tabs: TabContent[] = [];
@@ -183,7 +178,7 @@ const tabsOf = (task: TaskDetail): TabContent[] => {
   const label = history.length === 0 ? 'Attempts' : `Attempts ${history.length}`;
   tabs.push({ tab: 'attempts', label, body: <AttemptTable task={task} /> });
   tabs.push({ tab: 'log', label: 'Log', body: <LogTab task={task} /> });
-  tabs.push({ tab: 'audit', label: 'Audit', body: <AuditTab id={id} /> });
+  if (hasAudit) tabs.push({ tab: 'audit', label: 'Audit', body: <AuditEntries id={id} /> });
   return tabs;
 };
 
@@ -216,7 +211,7 @@ const TaskHold = ({ task, onDeleted }: Pick<TaskViewProps, 'task' | 'onDeleted'>
 };
 
 const TaskTabs = ({ task, tab, onTab }: Omit<TaskViewProps, 'onDeleted'>) => {
-  const tabs = tabsOf(task);
+  const tabs = tabsOf(task, useMayOpen()('/audit'));
   const open = tabs.find((candidate) => candidate.tab === tab) ?? tabs[0];
   return (
     <Tabs

@@ -3,6 +3,7 @@ import { type DeadTaskGroup, deadTaskGroupSort, deadTaskGroupStatus, formatCount
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useErrorGroupList } from '../../api/dead-tasks.js';
 import { queueColumn } from '../../features/addresses/links.js';
+import { useMayOpen } from '../../features/addresses/page-access.js';
 import { DeathsSparkline, GroupStatusBadge } from '../../features/error-lists/error-groups.js';
 import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import { errorOfGroup, namesOfError, shownHeadline } from '../../features/errors/error-text.js';
@@ -21,6 +22,17 @@ const nameOf = (group: DeadTaskGroup): string => {
   const names = namesOfError(shownHeadline(error), error.sharedText);
   return `${group.rootCause?.type ?? group.errorType ?? 'the error'} in ${group.queue}: ${names.join('. ')}`;
 };
+
+const RestartAllLink = ({ row }: { readonly row: DeadTaskGroup }) =>
+  useMayOpen()('/dlq/plan') && (
+    <Link
+      to="/dlq/plan"
+      search={{ action: 'restart', group: row.group, queue: row.queue }}
+      aria-label={`Restart all ${formatCount(row.count)} of ${nameOf(row)}`}
+    >
+      Restart all…
+    </Link>
+  );
 
 const groupColumns: readonly Column<DeadTaskGroup>[] = [
   errorColumnOf(
@@ -69,20 +81,7 @@ const groupColumns: readonly Column<DeadTaskGroup>[] = [
       </>
     ),
   }),
-  actionsColumn(
-    94,
-    (row) =>
-      row.count > 0 && (
-        <Link
-          to="/dlq/plan"
-          search={{ action: 'restart', group: row.group, queue: row.queue }}
-          aria-label={`Restart all ${formatCount(row.count)} of ${nameOf(row)}`}
-        >
-          Restart all…
-        </Link>
-      ),
-    { showsOnPhone: false },
-  ),
+  actionsColumn(94, (row) => row.count > 0 && <RestartAllLink row={row} />, { showsOnPhone: false }),
 ];
 
 const statuses = [{ value: '', label: 'Any status' }, ...deadTaskGroupStatus.options];

@@ -3,6 +3,7 @@ import type { Queue } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { useSession } from '../../api/session.js';
+import { useMayOpen } from '../../features/addresses/page-access.js';
 import { serviceUrl } from '../../ui/base-path.js';
 import { CopyText } from '../../ui/buttons/buttons.js';
 import { UntrustedBlock } from '../../ui/text/text.js';
@@ -22,6 +23,15 @@ interface WorkerGuideProps {
   readonly children: ReactNode;
 }
 
+const NewKeyLink = () =>
+  useMayOpen()('/settings?part=keys') ? (
+    <Link to="/settings" search={{ part: 'keys', create: 'yes' }}>
+      create an API key
+    </Link>
+  ) : (
+    'ask an administrator of every queue for an API key'
+  );
+
 const WorkerGuide = ({ queue, worker: { file, sourceOf, commands }, children }: WorkerGuideProps) => (
   <>
     <p>
@@ -32,10 +42,7 @@ const WorkerGuide = ({ queue, worker: { file, sourceOf, commands }, children }: 
     <Code label="Commands" text={commands} />
     <p className="faint">
       The first line reads the API key that Spool saved to a file at its first start. Without that file,{' '}
-      <Link to="/settings" search={{ part: 'keys', create: 'yes' }}>
-        create an API key
-      </Link>{' '}
-      and export it as <code>SPOOL_API_KEY</code> instead.
+      <NewKeyLink /> and export it as <code>SPOOL_API_KEY</code> instead.
     </p>
     <p className="faint">{children} </p>
   </>

@@ -1,7 +1,7 @@
 import { SpoolProblem } from '@spool/client';
 import { getRouteApi, useNavigate } from '@tanstack/react-router';
-import { useMissingPermission } from '../../api/session.js';
 import { useTaskWithChain } from '../../api/tasks.js';
+import { useMayOpen } from '../../features/addresses/page-access.js';
 import { QueryResult } from '../../features/reads/query-result.js';
 import { TaskActions } from '../../features/task-actions/task-actions.js';
 import { AuditEntries, TaskView } from '../../features/task-details/task-view.js';
@@ -12,7 +12,7 @@ import { Page, Section } from '../../ui/page/page.js';
 
 /** The audit entries of a missing task: they show who deleted it, and when. */
 const MissingTaskAudit = ({ id, error }: { readonly id: string; readonly error: Error | null }) => {
-  const mayRead = useMissingPermission('admin') === null;
+  const mayRead = useMayOpen()('/audit');
   if (!mayRead || !(error instanceof SpoolProblem) || error.code !== 'task_not_found') return null;
   return (
     <Section title="Audit">
