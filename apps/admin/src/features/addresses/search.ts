@@ -157,6 +157,8 @@ export const bulkActionSearch = deadTaskSearch.extend({
   /** Ids of selected tasks, separated by commas. */
   ids: text,
   first: text,
+  /** The reason that the operator has typed in the dialog that led here. */
+  reason: text,
 });
 
 export type BulkActionSearch = z.output<typeof bulkActionSearch>;

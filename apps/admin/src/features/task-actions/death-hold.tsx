@@ -5,6 +5,7 @@ import { useMissingPermission } from '../../api/session.js';
 import { useDropTasks, useEndHold, type HoldingTask, type ThreadKey } from '../../api/threads.js';
 import { ActionButton, ConfirmedAction, type ActionButtonProps } from '../../ui/buttons/buttons.js';
 import { useReason } from '../../ui/forms/reason-field.js';
+import { releaseEdits } from '../../ui/forms/unsaved-edits.js';
 import { TaskLink, ThreadLink } from '../addresses/links.js';
 import { showFailure, showSuccess } from '../changes/toasts.js';
 import { type NamedTask, taskNameAndId } from '../tasks/task-name.js';
@@ -98,7 +99,9 @@ export const EndHoldAction = ({
       }
     >
       {text ?? endings[action].text}
-      {action === 'retry' && deadTaskId !== undefined && <EarlierDeadNotice id={deadTaskId} />}
+      {action === 'retry' && deadTaskId !== undefined && (
+        <EarlierDeadNotice id={deadTaskId} reason={reason.members} />
+      )}
       <Forecast request={{ action, ...thread }} />
       {reason.field}
     </ConfirmedAction>
@@ -149,7 +152,10 @@ export const DeletionWarning = ({ tasks, reason, onDropped }: DeletionWarningPro
     drop.run(
       { tasks, ...reason },
       {
-        onSuccess: () => onDropped?.(),
+        onSuccess: () => {
+          releaseEdits('dialog');
+          onDropped?.();
+        },
         notify: () => showSuccess(`Dropped ${name}: ${isOne ? 'its thread goes' : 'their threads go'} on`),
         notifyFailure: (error) =>
           showFailure(isOne ? 'The task was not dropped' : 'Not all tasks were dropped', error),

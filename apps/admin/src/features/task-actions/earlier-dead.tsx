@@ -1,6 +1,8 @@
 import { counted } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
+import type { Reasoned } from '../../api/client.js';
 import { useEarlierDead, type EarlierDead } from '../../api/earlier-dead.js';
+import { releaseEdits } from '../../ui/forms/unsaved-edits.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import { TaskLink, ThreadLink } from '../addresses/links.js';
 import { PartUnknown } from '../reads/query-result.js';
@@ -13,6 +15,8 @@ interface EarlierDeadWarningProps {
   /** Whether each thread links to the plan of its whole restart; true by default. */
   readonly hasLinks?: boolean;
   readonly isRetry?: boolean;
+  /** The reason of a dialog that has no other field. The links take it along, so they discard nothing. */
+  readonly reason?: Reasoned | undefined;
 }
 
 /** Warns that a restart or a retry would run tasks before earlier ones of their threads. */
@@ -20,6 +24,7 @@ export const EarlierDeadWarning = ({
   earlier: { threadCount, sample },
   hasLinks = true,
   isRetry = false,
+  reason,
 }: EarlierDeadWarningProps) => (
   <section className="hold-notice" aria-label="Earlier dead tasks">
     <div>
@@ -42,7 +47,11 @@ export const EarlierDeadWarning = ({
           )}{' '}
           ran earlier in thread <ThreadLink threadId={threadId} queue={queue} />.{' '}
           {hasLinks && (
-            <Link to="/dlq/plan" search={{ action: 'restart', thread: threadId }}>
+            <Link
+              to="/dlq/plan"
+              search={{ action: 'restart', thread: threadId, ...reason }}
+              onClick={() => reason !== undefined && releaseEdits('dialog')}
+            >
               Restart the whole thread in order
             </Link>
           )}
@@ -59,8 +68,11 @@ export const EarlierDeadWarning = ({
 );
 
 /** The warning for the restart of one task, if it applies. */
-export const EarlierDeadNotice = ({ id }: { readonly id: string }) => {
+export const EarlierDeadNotice = ({
+  id,
+  reason,
+}: { readonly id: string } & Pick<EarlierDeadWarningProps, 'reason'>) => {
   const { data, error } = useEarlierDead(id);
   if (data === undefined) return error !== null && <PartUnknown name="Earlier dead tasks" error={error} />;
-  return data !== null && <EarlierDeadWarning earlier={data} />;
+  return data !== null && <EarlierDeadWarning earlier={data} reason={reason} />;
 };

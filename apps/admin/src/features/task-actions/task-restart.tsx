@@ -20,6 +20,7 @@ import {
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, type ActionButtonProps } from '../../ui/buttons/buttons.js';
 import { useReason } from '../../ui/forms/reason-field.js';
+import { guardDialogForm, releaseEdits } from '../../ui/forms/unsaved-edits.js';
 import { visibleNode } from '../../ui/text/text.js';
 import { TaskLink } from '../addresses/links.js';
 import { showFailure, showUndoable } from '../changes/toasts.js';
@@ -79,13 +80,16 @@ const showRestart = (restart: RestartResult): void =>
 const PlanWholeThreads = ({
   ids,
   earlier,
-}: Pick<RestartRequest, 'ids'> & { readonly earlier: EarlierDead }) => {
+  reason,
+}: Pick<RestartRequest, 'ids'> & { readonly earlier: EarlierDead; readonly reason: Reasoned }) => {
   const navigate = useNavigate();
   const search = useAction({ mutationFn: () => withWholeThreads(ids, earlier) });
   const plan = () =>
     search.run(undefined, {
-      onSuccess: (all) =>
-        void navigate({ to: '/dlq/plan', search: { action: 'restart', ids: all.join(',') } }),
+      onSuccess: (all) => {
+        releaseEdits('dialog');
+        void navigate({ to: '/dlq/plan', search: { action: 'restart', ids: all.join(','), ...reason } });
+      },
       notifyFailure: (error) => showFailure('The tasks were not restarted', error),
     });
   return (
@@ -108,7 +112,7 @@ const RestartQuestion = ({ preview, subject, isBusy, ids, onRestart, onClose }: 
   const { earlierDead: earlier } = preview;
   const reason = useReason();
   return (
-    <>
+    <div ref={guardDialogForm}>
       <SideEffectsWarning sentences={describeSideEffects(preview)} />
       {earlier !== undefined && (
         <>
@@ -132,9 +136,9 @@ const RestartQuestion = ({ preview, subject, isBusy, ids, onRestart, onClose }: 
         >
           {earlier === undefined ? 'Restart anyway' : `Restart only ${subject}`}
         </Button>
-        {earlier !== undefined && <PlanWholeThreads ids={ids} earlier={earlier} />}
+        {earlier !== undefined && <PlanWholeThreads ids={ids} earlier={earlier} reason={reason.members} />}
       </Group>
-    </>
+    </div>
   );
 };
 

@@ -160,7 +160,7 @@ const ViewSwitch = ({ search }: { readonly search: DlqSearch }) => {
         <Link
           key={view.label}
           to="/dlq"
-          search={view.search}
+          search={view.isCurrent ? search : view.search}
           activeOptions={exactMatch}
           aria-current={view.isCurrent ? 'page' : undefined}
         >

@@ -60,11 +60,15 @@ const schemaOf = ({ action }: NewOperation): typeof formSchema => {
 };
 
 /** The default is a small canary, when there are more tasks than that. */
-const defaultValues = ({ action }: NewOperation, { eligible }: OperationPreview): FormValues => ({
+const defaultValues = (
+  { action }: NewOperation,
+  { eligible }: OperationPreview,
+  reason: string,
+): FormValues => ({
   value: '',
   canary: action === 'restart' && eligible > defaultCanary ? String(defaultCanary) : '',
   ratePerSecond: '',
-  reason: '',
+  reason,
 });
 
 const parameterOf = ({ parameter }: ActionTraits, value: string | null): Partial<NewOperation> => {
@@ -212,10 +216,11 @@ interface RestartOptionsProps extends OptionsProps {
 
 const RestartOptions = ({ form, preview, first }: RestartOptionsProps) => {
   const { errors, dirtyFields } = form.formState;
+  const hasReason = useWatch({ control: form.control, name: 'reason' }) !== '';
   return (
     <FormFold
       title="Options"
-      isChanged={first.isChanged || Object.keys(dirtyFields).length > 0}
+      isChanged={first.isChanged || hasReason || Object.keys(dirtyFields).length > 0}
       hasError={first.hasError || Object.keys(errors).length > 0}
     >
       {first.field}
@@ -228,13 +233,16 @@ interface BulkActionFormProps {
   readonly first: FirstTasksField;
   readonly operation: NewOperation;
   readonly preview: OperationPreview;
+  /** The first text of the field for the reason. */
+  readonly reason: string;
   /** Whether the preview is not that of the selection which the page shows. */
   readonly isOutdated: boolean;
   readonly onPreview: () => void;
 }
 
 /** The options of a bulk action, and the button that starts it. Enter in a field starts nothing. */
-export const BulkActionForm = ({ operation, preview, first, isOutdated, onPreview }: BulkActionFormProps) => {
+export const BulkActionForm = (props: BulkActionFormProps) => {
+  const { operation, preview, first, reason, isOutdated, onPreview } = props;
   const { action } = operation;
   const navigate = useNavigate();
   const missing = useMissingPermission('operate');
@@ -243,7 +251,7 @@ export const BulkActionForm = ({ operation, preview, first, isOutdated, onPrevie
   const form = useForm<FormValues>({
     resolver: zodResolver(schemaOf(operation), { error: issueMessage }),
     // A selection that grows gets a canary, unless the operator has changed that field.
-    values: defaultValues(operation, preview),
+    values: defaultValues(operation, preview, reason),
     resetOptions: { keepDirtyValues: true },
   });
   const { control } = form;

@@ -134,7 +134,18 @@ const Errors = ({ groups = [], messages, headlineSample, total }: OperationPrevi
 };
 
 const newOperationOf = (search: BulkActionSearch, nowMs: number): NewOperation => {
-  const { action = 'restart', ids, thread, error, group, priority, q, first: _first, ...others } = search;
+  const {
+    action = 'restart',
+    ids,
+    thread,
+    error,
+    group,
+    priority,
+    q,
+    first: _first,
+    reason: _reason,
+    ...others
+  } = search;
   const filter = {
     ...others,
     q: q === undefined ? undefined : withFixedAges(q, nowMs),
@@ -344,6 +355,7 @@ export const BulkActionPage = () => {
             operation={operation}
             preview={preview}
             first={first}
+            reason={search.reason ?? ''}
             isOutdated={isLoading || query.isPlaceholderData || !first.isApplied}
             onPreview={() => void query.refetch()}
           />

@@ -19,7 +19,8 @@ interface QueueProps {
 
 const CreateQueue = () => {
   const [pattern = '*'] = useSession().data?.queues ?? [];
-  const [name, setName] = useState(pattern.replaceAll('*', 'hello'));
+  const [typed, setTyped] = useState(pattern.replaceAll('*', 'hello'));
+  const name = typed.trim();
   const { run, reset, isPending, error } = useCreateQueue();
   const issue = queueName.safeParse(name).error?.issues[0]?.message;
   return (
@@ -36,11 +37,11 @@ const CreateQueue = () => {
           aria-label="Name of the queue"
           autoComplete="off"
           spellCheck={false}
-          value={name}
+          value={typed}
           error={issue ?? (error && describeError(error))}
           onChange={(event) => {
             reset();
-            setName(event.currentTarget.value);
+            setTyped(event.currentTarget.value);
           }}
         />
         <Button type="submit" loading={isPending}>

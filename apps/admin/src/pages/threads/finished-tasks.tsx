@@ -59,7 +59,10 @@ const KeptTasks = ({ thread, queues }: ThreadProps & { readonly queues: QueueNam
       title="Tasks, newest first"
       aside={
         list.rows.some(({ state }) => state === 'DEAD') && (
-          <Link to="/dlq" search={{ thread: thread.threadId, view: 'tasks' }}>
+          <Link
+            to="/dlq"
+            search={{ thread: thread.threadId, queue: scopeOf(thread.queue) ?? undefined, view: 'tasks' }}
+          >
             Dead tasks of this thread
           </Link>
         )

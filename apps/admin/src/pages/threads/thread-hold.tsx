@@ -40,11 +40,15 @@ const HoldForm = ({ thread, onClose }: ThreadProps & { readonly onClose: () => v
   // Somebody else may hold the thread while the dialog is open.
   const present = useThread(thread).data?.hold ?? null;
   const replaces = hold.isIdle && present !== null && present.deadTaskId === undefined;
-  const submit = () =>
+  const [isBlank, setIsBlank] = useState(false);
+  const submit = () => {
+    setIsBlank(reason.trim() === '');
+    if (reason.trim() === '') return;
     hold.run(
-      { reason, until: until ? timeOfField(until) : null },
+      { reason: reason.trim(), until: until ? timeOfField(until) : null },
       { onSuccess: onClose, notify: reportKeptHold, notifyFailure: showNotHeld },
     );
+  };
   return (
     <DialogForm
       submitLabel={replaces ? 'Replace the present hold' : 'Hold thread'}
@@ -62,6 +66,7 @@ const HoldForm = ({ thread, onClose }: ThreadProps & { readonly onClose: () => v
         data-autofocus
         maxLength={limits.reasonCharacters}
         value={reason}
+        error={isBlank && reason.trim() === '' && 'Enter a reason. It is shown on the held thread.'}
         onChange={(event) => setReason(event.currentTarget.value)}
       />
       <TimeField

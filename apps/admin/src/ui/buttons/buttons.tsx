@@ -11,7 +11,7 @@ import {
 import { useDisclosure } from '@mantine/hooks';
 import { IconCheck, IconCopy } from '@tabler/icons-react';
 import { Children, type ComponentProps, type FormEvent, type ReactNode } from 'react';
-import { guardDialogForm } from '../forms/unsaved-edits.js';
+import { guardDialogForm, releaseEdits } from '../forms/unsaved-edits.js';
 import { dismissDialog, openDialog, type HostedDialog } from '../page/dialogs.js';
 import { DialogContent, usePageCommand } from '../page/page.js';
 import { visibleNode } from '../text/text.js';
@@ -161,14 +161,18 @@ export const ConfirmedAction = (props: ConfirmedActionProps) => {
       <ActionButton {...button} onClick={open} />
       <Modal opened={isOpen} onClose={close} title={visibleNode(title)} size={dialogSize}>
         <DialogContent>
-          {Children.map(children, visibleNode)}
+          {/* A link in the dialog asks before it discards a typed reason. */}
+          <div ref={guardDialogForm}>{Children.map(children, visibleNode)}</div>
           <DialogButtons onCancel={close} label={dismissLabel}>
             <ActionButton
               label={confirmLabel}
               variant="filled"
               isBusy={isBusy}
               isDestructive={button.isDestructive ?? false}
-              onClick={() => onConfirm(close)}
+              onClick={() => {
+                releaseEdits('dialog');
+                onConfirm(close);
+              }}
             />
           </DialogButtons>
         </DialogContent>
