@@ -113,7 +113,7 @@ describe('the page of dead tasks', () => {
     await page.getByRole('checkbox', { name: 'Select all loaded' }).check();
     await expectShown(page.getByRole('toolbar', { name: 'Selected tasks' }).getByText('100 tasks selected'));
 
-    await page.getByRole('link', { name: 'Select all 130 matching' }).click();
+    await page.getByRole('link', { name: 'Restart all 130 matching…' }).click();
 
     await expectShown(page.getByRole('heading', { name: 'Restart dead tasks' }));
     await expectShown(page.getByRole('button', { name: 'Restart 130 tasks' }));

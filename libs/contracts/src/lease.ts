@@ -356,6 +356,10 @@ export const takeBackResult = z.object({
   outcome: z.enum(['returned', 'retrying', 'dead', 'cancelled']),
   workerId: z.string(),
   scheduledAt: timestampOut.optional(),
+  holdsThread: z
+    .literal(true)
+    .optional()
+    .describe('Present if the task dies, and its death holds its thread.'),
   ...promoted,
 });
 export type TakeBackResult = z.infer<typeof takeBackResult>;

@@ -12,6 +12,9 @@ export const sideEffects = z.object({
     .describe(
       'The tasks that expire at or before their new time, and so never run. `sample` has up to ten ids.',
     ),
+  heldByExpiry: count
+    .optional()
+    .describe('How many threads the deaths of the tasks in `expireBeforeDue` hold.'),
   leaveJoin: count.optional().describe('How many tasks their joins stop waiting for.'),
   closedJoins: z
     .object({ count, sample: z.array(joinId) })
@@ -85,10 +88,11 @@ export const describeSideEffects = ({
   action,
   sideEffects: effects = {},
 }: ChangeWithSideEffects): string[] => {
-  const { expireBeforeDue: expiring, leaveJoin, closedJoins: closed, endedHolds } = effects;
+  const { expireBeforeDue: expiring, heldByExpiry, leaveJoin, closedJoins: closed, endedHolds } = effects;
   return [
     expiring &&
       `${counted(expiring.count, 'task')} will expire before the new time, and will not run: ${listed(expiring)}. A reschedule does not move the expiry.`,
+    heldByExpiry && `${counted(heldByExpiry, 'thread')} will then be held by the death of an expired task.`,
     leaveJoin && `${counted(leaveJoin, 'task')} will count as removed in a join, which can then close.`,
     closed &&
       `${counted(closed.count, 'join')} will close, and Spool will enqueue ${closed.count === 1 ? 'its final task: join' : 'their final tasks: joins'} ${listed(closed)}. You cannot undo that.`,

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { cause } from './explanation.js';
 import { headline, rootCause } from './listed-error.js';
 import { limits } from './limits.js';
 import { overrideTerms } from './override.js';
@@ -67,6 +68,11 @@ export const threadStrip = z.object({
     .optional()
     .describe(
       'Present if the `limitKey` of the due task at the front is paused, and `obstacle` is then `paused`. Without an `obstacle`, the key has its own lower limits.',
+    ),
+  limit: cause
+    .optional()
+    .describe(
+      'The limit that keeps the due task at the front from starting, if there is no `obstacle`. It lists no `holders`.',
     ),
 });
 export type ThreadStrip = z.infer<typeof threadStrip>;

@@ -20,12 +20,13 @@ import {
   wholeQueue,
 } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
+import { groupBy } from '../shared/collections.js';
 import { isoTime, isoTimeOrNull } from '../shared/time.js';
 import { findSlotHolders } from '../store/claim/limit-usage.js';
 import { readOverrides, type StoredTerms } from '../store/queues/overrides.js';
-import type { QueueRecord } from '../store/queues/queues.js';
+import { isLimited, type QueueRecord } from '../store/queues/queues.js';
 import { ReadyReader } from '../store/claim/ready-reader.js';
-import { admit, readRoom, type StoredRoom } from './claim/rooms.js';
+import { admit, readRoom, readRooms, type StoredRoom, unlimitedRoom } from './claim/rooms.js';
 
 export const toTermsResponse = ({ reason, setBy, sinceMs, untilMs }: StoredTerms): OverrideTerms => ({
   reason,
@@ -45,14 +46,10 @@ const pauseOf = (room: StoredRoom, { limitKey }: Keyed): OverrideTerms | null =>
   return pause && toTermsResponse(pause);
 };
 
-/** Lists the limits that hold back a ready task, starting with its key's limits. `sql` must read from one snapshot. */
-export const explainLimits = async (
-  sql: Sql,
-  queue: QueueRecord,
-  task: Keyed & { readonly id: string },
-): Promise<Cause[]> => {
-  const room = await readRoom(sql, queue);
-  await admit({ reader: new ReadyReader(sql), queue, room }, [task]);
+type ReadyTask = Keyed & { readonly id: string };
+
+/** Lists the limits that hold back a ready task, starting with its key's limits. The room must have admitted the task. */
+const limitCausesOf = (room: StoredRoom, queue: QueueRecord, task: ReadyTask): Cause[] => {
   const causes: Cause[] = [];
   const pause = pauseOf(room, task);
   if (pause !== null)
@@ -68,12 +65,9 @@ export const explainLimits = async (
   for (const key of task.limitKey === null ? [wholeQueue] : [task.limitKey, wholeQueue]) {
     const subject = { taskId: task.id, queue: queue.name, ...(key === wholeQueue ? {} : { limitKey: key }) };
     if (freeSlots(room.limitOf(key), room.usageOf(key)) === 0) {
-      const holders = await findSlotHolders(sql, queue.id, key, limits.namedInUse);
       causes.push({
         code: 'in_progress_limit',
         limit: room.limitOf(key).maxInProgress,
-        holders: holders.map(({ taskId, workerId }) => ({ taskId, workerId })),
-        until: isoTime(Math.min(...holders.map(({ expiresAtMs }) => expiresAtMs))),
         ...subject,
         ...ownLimitOf(room, key, 'maxInProgress'),
       });
@@ -90,6 +84,44 @@ export const explainLimits = async (
   const ofBreaker = breakerCauseAfter(room, 0);
   if (ofBreaker !== null) causes.push({ ...ofBreaker, taskId: task.id, queue: queue.name });
   return causes;
+};
+
+const withHolders = async (sql: Sql, queue: QueueRecord, cause: Cause): Promise<Cause> => {
+  if (cause.code !== 'in_progress_limit') return cause;
+  const holders = await findSlotHolders(sql, queue.id, cause.limitKey ?? wholeQueue, limits.namedInUse);
+  return {
+    ...cause,
+    holders: holders.map(({ taskId, workerId }) => ({ taskId, workerId })),
+    until: isoTime(Math.min(...holders.map(({ expiresAtMs }) => expiresAtMs))),
+  };
+};
+
+/** Lists the limits that hold back a ready task, and who has their slots. `sql` must read from one snapshot. */
+export const explainLimits = async (sql: Sql, queue: QueueRecord, task: ReadyTask): Promise<Cause[]> => {
+  const room = await readRoom(sql, queue);
+  await admit({ reader: new ReadyReader(sql), queue, room }, [task]);
+  return await Promise.all(limitCausesOf(room, queue, task).map((cause) => withHolders(sql, queue, cause)));
+};
+
+/** Returns a map from task id to the first limit that holds that ready task back. It reads only limited queues. */
+export const readFirstLimits = async (
+  sql: Sql,
+  queues: readonly QueueRecord[],
+  tasks: readonly (ReadyTask & { readonly queueId: number })[],
+): Promise<Map<string, Cause | undefined>> => {
+  const byQueue = groupBy(tasks, ({ queueId }) => queueId);
+  const limited = queues.filter(
+    (queue) => byQueue.has(queue.id) && (isLimited(queue) || queue.overridden !== 'none'),
+  );
+  const { rooms } = await readRooms(sql, limited);
+  const found = await Promise.all(
+    limited.map(async (queue) => {
+      const [room, ready] = [rooms.get(queue.id) ?? unlimitedRoom(queue), byQueue.get(queue.id) ?? []];
+      await admit({ reader: new ReadyReader(sql), queue, room }, ready);
+      return ready.map((task) => [task.id, limitCausesOf(room, queue, task)[0]] as const);
+    }),
+  );
+  return new Map(found.flat());
 };
 
 /**

@@ -32,6 +32,12 @@ const Effect = ({ task, result }: { readonly task: HeldTask; readonly result: Ta
         task. Spool cannot stop a handler that is already running.
       </li>
       {outcome === 'dead' && <li>It was the last attempt: the task dies.</li>}
+      {result.holdsThread === true && (
+        <li>
+          <strong>Its death holds the thread.</strong> No other task of the thread runs until somebody
+          restarts, skips or drops this task.
+        </li>
+      )}
       {outcome === 'cancelled' && <li>A newer task supersedes this task, so it is cancelled.</li>}
       {outcome === 'retrying' && (
         <li>

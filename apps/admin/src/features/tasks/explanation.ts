@@ -50,7 +50,7 @@ export const describeLimit = (
   const named = holders.map(({ taskId, workerId }) => `${taskId} on ${workerId}`).join(', ');
   if (suspect === true)
     return `this task is a suspect after repeated crashes, and waits for other suspects to end${named === '' ? '' : ` (${named})`}`;
-  return `${limited} is at its limit of ${limit ?? ''} in progress${author.slice(0, -1)} (${named})`;
+  return `${limited} is at its limit of ${limit ?? ''} in progress${author.slice(0, -1)}${named === '' ? '' : ` (${named})`}`;
 };
 
 /** Describes the pause of a queue, or of one of its keys. */

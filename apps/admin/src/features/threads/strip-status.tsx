@@ -1,4 +1,10 @@
-import type { OverrideTerms, StuckReason, TaskSummary, ThreadStrip } from '@spool/contracts';
+import type {
+  Cause as LimitCause,
+  OverrideTerms,
+  StuckReason,
+  TaskSummary,
+  ThreadStrip,
+} from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { formatDuration } from '../../ui/format.js';
@@ -13,6 +19,7 @@ import { AuthoredText } from '../reads/authored-text.js';
 import { EndHoldAction, SkipGoneAction } from '../task-actions/death-hold.js';
 import { RetryNowAction } from '../task-actions/retry-now.js';
 import { TakeBackAction } from '../task-actions/take-back.js';
+import { describeLimit } from '../tasks/explanation.js';
 
 interface StripProps {
   readonly strip: ThreadStrip;
@@ -85,7 +92,14 @@ const describeOverride = (
 /** Why a thread is stuck, or what is already known to keep its tasks waiting. */
 const reasonOf = (strip: ThreadStrip): StuckReason | undefined => {
   const isBehindRetry = frontOf(strip)?.phase === 'backoff' && strip.waiting.length > 0;
-  return strip.stuck?.reason ?? strip.obstacle ?? (isBehindRetry ? 'retry' : undefined);
+  const ofLimit = strip.limit === undefined ? undefined : 'ready';
+  return strip.stuck?.reason ?? strip.obstacle ?? (isBehindRetry ? 'retry' : ofLimit);
+};
+
+const LimitText = ({ limit }: { readonly limit: LimitCause }) => {
+  const clause = describeLimit(limit, useNow());
+  const text = `${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`;
+  return <AuthoredText text={text} title={text} />;
 };
 
 const Cause = ({ strip }: StripProps) => {
@@ -101,6 +115,7 @@ const Cause = ({ strip }: StripProps) => {
   if (hold !== null) return <IsolatedText text={hold.reason} title={hold.reason} />;
   if (front === null) return strip.front !== null && 'The task is in a queue that you may not read.';
   if (front.phase === 'backoff' && error !== undefined) return error;
+  if (strip.limit !== undefined) return <LimitText limit={strip.limit} />;
   if (strip.override !== undefined) {
     const text = describeOverride(strip, front, strip.override);
     return <AuthoredText text={text} title={text} />;

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import type { QueryOf } from '@spool/client';
-import { counted, type DeadTask, type ExportFormat, limits, routes } from '@spool/contracts';
+import { counted, type DeadTask, type ExportFormat, limits, redactionMark, routes } from '@spool/contracts';
 import { IconChevronDown } from '@tabler/icons-react';
 import { client, errorOf } from '../../api/client.js';
 import { readWholeList } from '../../api/whole-list.js';
@@ -32,21 +32,28 @@ const addressOf = (query: Readonly<Record<string, string | undefined>>): string 
   return withBasePath(`${routes.exportDeadTasks.path}?${new URLSearchParams(given).toString()}`);
 };
 
-/** A failed download shows no reason, so a list with the same filter is read first. Throws if there is nothing to export. */
-const checkExport = async (filter: Filter, ids: readonly string[]): Promise<void> => {
+/**
+ * Says how many tasks an export has, and throws if it has none. A failed download shows no reason, so this read also
+ * tries the filter of selected tasks.
+ */
+const countExport = async (filter: Filter, ids: readonly string[]): Promise<string> => {
   if (ids.length > limits.exportIds)
     throw new Error(`Select ${limits.exportIds} tasks at most, or none to export all that match the filter.`);
-  const { items, nextCursor } = await client.deadTasks.list({ ...filter, limit: 1 });
-  if (items.length === 0 && nextCursor === null) throw new Error('No dead task matches the filter.');
+  const { total, isExact } = await client.deadTasks.histogram(filter);
+  if (total === 0 && isExact) throw new Error('No dead task matches the filter.');
+  if (ids.length > 0) return counted(ids.length, 'selected task');
+  return total === 0 ? 'the matching tasks' : `${isExact ? '' : 'at least '}${counted(total, 'task')}`;
 };
 
 /** The browser saves the response itself, so no part of it passes through the page. */
 const download = async (format: ExportFormat, { filter, ids = [] }: ExportMenuProps): Promise<void> => {
   try {
-    await checkExport(filter, ids);
+    const tasks = await countExport(filter, ids);
     const href = addressOf({ ...filter, format, ids: ids.length === 0 ? undefined : ids.join(',') });
     Object.assign(document.createElement('a'), { href, download: '' }).click();
-    showSuccess('The download has started. To run its tasks elsewhere, use spool enqueue --tasks.');
+    showSuccess(
+      `The download of ${tasks} has started. Any hidden values of payloads are missing, and read ${redactionMark}. To run the tasks elsewhere, use spool enqueue --tasks.`,
+    );
   } catch (error) {
     showFailure('Nothing was exported', errorOf(error));
   }

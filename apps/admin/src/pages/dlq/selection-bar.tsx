@@ -77,16 +77,16 @@ const DeleteSelected = ({ selection, list }: Pick<SelectionBarProps, 'selection'
 };
 
 /** Opens the bulk action on all tasks that match the filter, rather than on their ids. */
-const SelectAllMatching = ({ search }: { readonly search: DlqSearch }) => {
+const AllMatchingLinks = ({ search }: { readonly search: DlqSearch }) => {
   const { data, isPlaceholderData } = useDeathHistogram(deadTaskQueryOf(search));
-  const count = data?.isExact === true && !isPlaceholderData ? data.total : undefined;
+  const count = data?.isExact === true && !isPlaceholderData ? `${formatCount(data.total)} ` : '';
   return (
     <>
       <Link to="/dlq/plan" search={{ action: 'restart', ...deadTaskFilterOf(search) }}>
-        Select all {count === undefined ? '' : `${formatCount(count)} `}matching
+        Restart all {count}matching…
       </Link>
       <Link to="/dlq/plan" search={{ action: 'delete', ...deadTaskFilterOf(search) }}>
-        Delete all matching
+        Delete all {count}matching…
       </Link>
     </>
   );
@@ -111,7 +111,9 @@ export const SelectionBar = ({ selection, list, search, filterIssue }: Selection
   return (
     <div className="selection-bar" role="toolbar" aria-label="Selected tasks">
       <span>{counted(keys.length, 'task')} selected</span>
-      {list.hasMore && areAllLoadedSelected && filterIssue === null && <SelectAllMatching search={search} />}
+      {list.hasMore && areAllLoadedSelected && (disabledReason ?? filterIssue) === null && (
+        <AllMatchingLinks search={search} />
+      )}
       {keys.length > defaultCanary ? (
         <ActionButton
           label="Plan the restart"

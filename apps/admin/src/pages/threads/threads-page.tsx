@@ -162,16 +162,16 @@ const ViewTabs = ({ view, counts, onChange }: ViewTabsProps) => (
 
 const bulkRefusal = (view: View, prefix: string | undefined): string | null => {
   if (view === 'stuck' || view === 'running') return `A bulk change cannot select the ${view} threads.`;
-  return view !== 'held' && prefix !== undefined
-    ? 'A bulk change cannot select by the beginning of an id.'
-    : null;
+  return prefix === undefined ? null : 'A bulk change cannot select by the beginning of an id.';
 };
 
 /** Threads as strips, stuck threads first; or the held or the largest threads as a table. */
 export const ThreadsPage = () => {
   const search = route.useSearch();
-  const { queue, prefix } = search;
+  const { queue } = search;
   const view = viewOf(search);
+  // Held has no field for the prefix. The address keeps the prefix for the other tabs.
+  const prefix = view === 'held' ? undefined : search.prefix;
   const isTable = view === 'held' || view === 'largest';
   // The tabs show the counts of this response also above a table.
   const filter = isTable ? { queue, prefix, limit: 1 } : { queue, prefix, show: view, limit: limits.strips };

@@ -3,10 +3,16 @@ import { batchesWithin, limits, type OperationAction, type SideEffects } from '@
 import { isJoinOver } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
-import { type ChangedTasks, countByJoin, findExpiringBy } from '../../store/tasks/changed-tasks.js';
+import {
+  type ChangedTasks,
+  countByJoin,
+  countThreadsExpiringBy,
+  findExpiringBy,
+} from '../../store/tasks/changed-tasks.js';
 import { countErasedByJoin, findRemainingFollowUps } from '../../store/operations/erased-tasks.js';
 import { noJoinTotals, readJoinTotals } from '../../store/joins/join-counts.js';
 import { readJoins } from '../../store/joins/joins.js';
+import { listQueues } from '../../store/queues/queues.js';
 
 const sampleSize = 10;
 const joinsAtOnce = 1_000;
@@ -100,16 +106,29 @@ interface Change {
 const unlessEmpty = (effects: SideEffects): SideEffects | undefined =>
   Object.values(effects).some((effect) => effect !== undefined) ? effects : undefined;
 
+/** Predicts which tasks expire by their new time, and how many threads their deaths hold (E4). */
+const predictExpiries = async (
+  sql: Sql,
+  tasks: ChangedTasks,
+  atMs: number,
+): Promise<SideEffects | undefined> => {
+  const expireBeforeDue = await findExpiringBy(sql, tasks, atMs, sampleSize);
+  if (expireBeforeDue === null) return undefined;
+  const holdingQueueIds = (await listQueues(sql))
+    .filter(({ configuration: { onDeath, onExpiry } }) => onDeath === 'hold' && onExpiry !== 'cancel')
+    .map(({ id }) => id);
+  const heldByExpiry = await countThreadsExpiringBy(sql, tasks, atMs, holdingQueueIds);
+  return heldByExpiry === 0 ? { expireBeforeDue } : { expireBeforeDue, heldByExpiry };
+};
+
 /** Predicts the side effects of an action on the selected tasks. Returns undefined if there are none. */
 export const predictSideEffects = async (
   sql: Sql,
   { action, scheduledAt, coveredQueueIds, deletedJoinIds = [] }: Change,
   selection: ChangedTasks['selection'],
 ): Promise<SideEffects | undefined> => {
-  if (action === 'reschedule' && scheduledAt !== undefined) {
-    const expireBeforeDue = await findExpiringBy(sql, { state: 'live', selection }, scheduledAt, sampleSize);
-    return expireBeforeDue === null ? undefined : { expireBeforeDue };
-  }
+  if (action === 'reschedule' && scheduledAt !== undefined)
+    return await predictExpiries(sql, { state: 'live', selection }, scheduledAt);
   if (action === 'erase' && 'action' in selection) {
     const erased = await countErasedByJoin(sql, selection);
     const deleted = new Set<string | null>(deletedJoinIds);

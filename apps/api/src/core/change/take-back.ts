@@ -12,7 +12,7 @@ import {
   type Outcome,
 } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
-import { changeTasks, promotedFor } from './change-tasks.js';
+import { changeTasks, holdOfDeath, promotedFor } from './change-tasks.js';
 import { endOfLease, unlessSuperseded } from './changes.js';
 import { failedOutcome } from './failure.js';
 
@@ -55,7 +55,11 @@ const outcomeOf = (locked: LockedTasks, task: LockedTask, decision: 'fails' | 'r
   return { kind: 'returned', id: task.id, ...decideRelease(released) };
 };
 
+const holdsThread = (locked: LockedTasks, { task, outcome }: TakenTask): boolean =>
+  outcome.kind === 'dead' && holdOfDeath(locked, task, { id: task.id, ...outcome.failure }) !== null;
+
 const resultOf = (
+  locked: LockedTasks,
   { task, outcome }: TakenTask,
   promoted: { readonly promoted?: string },
 ): TakeBackResult => ({
@@ -64,6 +68,7 @@ const resultOf = (
   outcome: endOfLease(outcome) as TakeBackResult['outcome'],
   workerId: task.lease?.workerId ?? '',
   ...('scheduledAtMs' in outcome ? { scheduledAt: isoTime(outcome.scheduledAtMs) } : {}),
+  ...(holdsThread(locked, { task, outcome }) ? { holdsThread: true } : {}),
   ...promoted,
 });
 
@@ -117,6 +122,6 @@ export const takeBack = async (
   );
   recordTakeBack(transaction, locked, all, { reason: reason ?? null, audit });
   return decided.map((one) =>
-    'code' in one ? one : resultOf(one, promotedFor(promotions, one.task, audit.caller)),
+    'code' in one ? one : resultOf(locked, one, promotedFor(promotions, one.task, audit.caller)),
   );
 };

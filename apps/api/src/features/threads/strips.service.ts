@@ -152,6 +152,7 @@ const withinReach = async (
     stuck: null,
     obstacle: undefined,
     override: undefined,
+    limit: undefined,
   };
 };
 

@@ -3,9 +3,9 @@
  * that holds the thread), and its first waiting tasks. The number of statements does not depend on the number of
  * threads.
  */
-import type { StripTask, ThreadStrip } from '@spool/contracts';
+import type { Cause, StripTask, ThreadStrip } from '@spool/contracts';
 import { noWorkersAfterMs, type Stuck, stuckOf } from '@spool/thread-engine';
-import { toTermsResponse } from '../../core/limit-causes.js';
+import { readFirstLimits, toTermsResponse } from '../../core/limit-causes.js';
 import type { ThreadFacts } from '../../core/problem-facts-source.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { toHoldResponse, toTaskSummaryResponse } from '../../http/task-presenter.js';
@@ -129,6 +129,7 @@ interface Found {
   readonly ended: ReadonlyMap<string, StripRecord[]>;
   readonly obstacles: ReadonlyMap<string, Obstacle>;
   readonly restrictions: ReadonlyMap<string, KeyRestriction>;
+  readonly limits: ReadonlyMap<string, Cause | undefined>;
   readonly causes: ReadonlyMap<string, ListedCause>;
 }
 
@@ -178,6 +179,7 @@ const toStrip = (parts: Parts, found: Found, { caller, tasks: most }: StripRead)
     },
     obstacle,
     override,
+    limit: obstacle === undefined ? found.limits.get(front?.id ?? '') : undefined,
   };
 };
 
@@ -207,11 +209,20 @@ export const readStrips = async (
       ? (front?.phase === 'ready' || front?.phase === 'paused') && front.scheduledAtMs <= read.nowMs
       : stuck.kind === 'ready';
   const due = frontsOf(all.filter(isDue));
-  const [obstacles, restrictions, causes] = await Promise.all([
+  const [obstacles, restrictions, limits, causes] = await Promise.all([
     readObstacles(sql, due, read),
     readRestrictionsOfTasks(sql, queues, due),
+    readFirstLimits(sql, queues, due),
     readRootCauses(sql, frontsOf(all)),
   ]);
-  const found = { queues: indexBy(queues, ({ id }) => id), members, ended, obstacles, restrictions, causes };
+  const found = {
+    queues: indexBy(queues, ({ id }) => id),
+    members,
+    ended,
+    obstacles,
+    restrictions,
+    limits,
+    causes,
+  };
   return all.map((parts) => toStrip(parts, found, read));
 };

@@ -74,3 +74,19 @@ export const findExpiringBy = async (
   );
   return { count, sample: idsOf(first) };
 };
+
+/** Counts the threads of the selected tasks that expire by `atMs` in these queues. */
+export const countThreadsExpiringBy = async (
+  sql: Sql,
+  tasks: ChangedTasks,
+  atMs: number,
+  queueIds: readonly number[],
+): Promise<number> => {
+  if (queueIds.length === 0) return 0;
+  const [from, parameters] = fromChanged(tasks);
+  const [row] = await sql.rows<{ count: string }>(
+    `SELECT COUNT(DISTINCT x.thread_key) AS count ${from} AND x.expiry <= ? AND x.queue_id IN (?)`,
+    [...parameters, new Date(atMs), queueIds],
+  );
+  return Number(row?.count ?? 0);
+};

@@ -229,10 +229,12 @@ interface ItemResult {
   readonly status: 'ok' | 'error';
   readonly detail?: string | undefined;
   readonly newId?: string | undefined;
+  readonly holdsThread?: true | undefined;
 }
 
-const describeResult = ({ id, status, detail, newId }: ItemResult, verb: string): string => {
+const describeResult = ({ id, status, detail, newId, holdsThread }: ItemResult, verb: string): string => {
   if (status === 'error') return `${id} refused: ${detail ?? ''}`;
+  if (holdsThread === true) return `${id} ${verb}; its death holds its thread`;
   return newId === undefined ? `${id} ${verb}` : `${id} ${verb} as ${newId}`;
 };
 
