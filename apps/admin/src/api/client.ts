@@ -14,9 +14,10 @@ import { basePath } from '../ui/base-path.js';
 import { fetchSettingClock } from '../ui/time/clock.js';
 import { useSendOnce } from './double-clicks.js';
 import type { LiveScope } from './live/live-updates.js';
+import { repeatLostChanges } from './lost-answers.js';
 
 /**
- * The client of the API that served this page, authenticated by the session cookie. It does not retry. Payloads and
+ * The client of the API that served this page, authenticated by the session cookie. It retries no read. Payloads and
  * results stay text, because a browser would change their numbers.
  */
 export const client = new SpoolClient({
@@ -24,6 +25,7 @@ export const client = new SpoolClient({
   retry: false,
   json: 'text',
   fetch: fetchSettingClock,
+  middleware: [repeatLostChanges],
 });
 
 /** Returns the id of a row. */
@@ -87,12 +89,6 @@ interface ActionCallbacks<Data, Variables> extends MutateOptions<Data, Error, Va
 
 /** The reason of a change, if the operator gave one. */
 export interface Reasoned {
-  readonly reason?: string;
-}
-
-/** A pause with its reason, or the end of a pause. */
-export interface PauseChange {
-  readonly isPaused: boolean;
   readonly reason?: string;
 }
 

@@ -11,9 +11,12 @@ import {
 import { useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { z } from 'zod';
 import { client, idOf, useChange, type Reasoned } from './client.js';
+import { Doubts, nameOfChange } from './doubts.js';
 import { findEarlierDead } from './earlier-dead.js';
 import { pageSize, useLiveList } from './live/live-list.js';
 import type { LiveScope } from './live/live-updates.js';
+import { sendOrFind, UnknownOutcome } from './lost-answers.js';
+import { placeOfOperation } from './outcome-places.js';
 
 /** The request that previews or creates an operation. */
 export type NewOperation = Omit<z.input<typeof routes.createOperation.body>, 'dryRun'>;
@@ -102,25 +105,76 @@ export const useCreateOperation = () =>
 
 export type OperationCommand = 'pause' | 'resume' | 'cancel' | 'undo';
 
+/** A second resume could skip the canary, so it is not sent blindly. */
+const resumeOnce = (id: string): Promise<Operation> =>
+  sendOrFind({
+    name: ['resume operation', id],
+    send: () => client.operations.resume(id),
+    find: async () => {
+      const operation = await client.operations.get(id);
+      return operation.state === 'running' || operation.state === 'completed' ? operation : undefined;
+    },
+  });
+
 export const useOperationCommand = (id: string) =>
-  useChange((command: OperationCommand) => client.operations[command](id));
+  useChange((command: OperationCommand) =>
+    command === 'resume' ? resumeOnce(id) : client.operations[command](id),
+  );
+
+const progressOf = ({ groups }: OperationDetail, group: string): string => {
+  const { state, canaries = [] } = groups?.find((one) => one.group === group) ?? {};
+  return JSON.stringify([state, canaries.map(({ id, newId }) => [id, newId])]);
+};
+
+/** The progress that an error had before a resume whose outcome is unknown. */
+const progressBefore = new Doubts<string>();
+
+/** A second resume of an error would try further tasks. */
+const resumeGroupOnce = async (
+  id: string,
+  group: string,
+  request: OperationGroupRequest,
+): Promise<Operation> => {
+  const name = ['resume error', id, group, request];
+  const key = nameOfChange(...name);
+  const before = progressBefore.get(key) ?? progressOf(await client.operations.get(id), group);
+  progressBefore.delete(key);
+  return await sendOrFind({
+    name,
+    send: () => client.operations.resumeGroup(id, group, request),
+    find: async () => {
+      const operation = await client.operations.get(id);
+      return progressOf(operation, group) === before ? undefined : operation;
+    },
+  }).catch((error: unknown) => {
+    if (error instanceof UnknownOutcome) progressBefore.set(key, before);
+    throw error;
+  });
+};
 
 export const useResumeGroup = (id: string, group: string) =>
-  useChange((request: OperationGroupRequest) => client.operations.resumeGroup(id, group, request));
+  useChange((request: OperationGroupRequest) => resumeGroupOnce(id, group, request));
 
 /** Restarts the dead canary tasks of several errors. An error that is refused does not keep the others from going on. */
 export const useRetryCanaries = (id: string) =>
   useChange(async (groups: readonly string[]) => {
     const failures: unknown[] = [];
     for (const group of groups)
-      await client.operations
-        .resumeGroup(id, group, { restart: 'canary', deadFirst: true })
-        .catch((error: unknown) => failures.push(error));
-    if (failures.length > 0) throw failures[0];
+      await resumeGroupOnce(id, group, { restart: 'canary', deadFirst: true }).catch((error: unknown) =>
+        failures.push(error),
+      );
+    if (failures.length > 0) throw failures.find((error) => error instanceof UnknownOutcome) ?? failures[0];
   });
 
 const pollIntervalMs = 120;
 const timeoutMs = 8_000;
+const maxFailedReads = 3;
+
+const unfollowed = (id: string): UnknownOutcome =>
+  new UnknownOutcome(
+    'Spool has accepted the change, but its result could not be read.',
+    placeOfOperation(id),
+  );
 
 /** Polls an operation while `isPending` holds, for at most 8 s. */
 const pollWhile = async (
@@ -129,13 +183,42 @@ const pollWhile = async (
 ): Promise<Operation> => {
   const deadlineMs = performance.now() + timeoutMs;
   let operation = started;
+  let failedReads = 0;
   while (isPending(operation) && performance.now() < deadlineMs) {
     await new Promise((resolve) => {
       window.setTimeout(resolve, pollIntervalMs);
     });
-    operation = await client.operations.get(started.id);
+    try {
+      operation = await client.operations.get(started.id);
+    } catch {
+      failedReads += 1;
+      if (failedReads === maxFailedReads || performance.now() >= deadlineMs) throw unfollowed(started.id);
+    }
   }
   return operation;
+};
+
+/** The operations whose outcome is unknown, by their request. Null if not even the creation was confirmed. */
+const unfinished = new Doubts<Operation | null>();
+
+/** The repeat of such a request skips its checks, which would find the effects of the first try. */
+const isRepeat = (request: NewOperation): boolean => unfinished.get(nameOfChange(request)) !== undefined;
+
+/** Creates an operation and follows it. After an unknown outcome, the same request follows the same operation. */
+const runOperation = async <Result>(
+  request: NewOperation,
+  follow: (created: Operation) => Promise<Result>,
+): Promise<Result> => {
+  const name = nameOfChange(request);
+  let created = unfinished.get(name) ?? null;
+  unfinished.delete(name);
+  try {
+    created ??= await client.operations.create(request);
+    return await follow(created);
+  } catch (error) {
+    if (error instanceof UnknownOutcome) unfinished.set(name, created);
+    throw error;
+  }
 };
 
 /** The restart of selected tasks. It is an operation, so that it is audited and can be undone. */
@@ -155,14 +238,15 @@ const notRestarted = (ids: readonly string[], { pendingIn }: Pick<OperationPrevi
   );
 };
 
-const restart = async (ids: readonly string[], reason: Reasoned): Promise<RestartResult> => {
-  const created = await client.operations.create({ action: 'restart', filter: { ids: [...ids] }, ...reason });
+const followRestart = async (ids: readonly string[], created: Operation): Promise<RestartResult> => {
   if (created.total === 0) throw notRestarted(ids, created);
   const operation = await pollWhile(created, ({ state }) => state === 'running');
   if (operation.state === 'failed')
     throw new Error(`Operation ${created.id} could not process any task. Its page says why.`);
   if (ids.length > 1) return { operation, ids, newId: null };
-  const { items } = await client.operations.tasks(created.id, { limit: 1 });
+  const { items } = await client.operations.tasks(created.id, { limit: 1 }).catch(() => {
+    throw unfollowed(created.id);
+  });
   return { operation, ids, newId: items[0]?.newId ?? null };
 };
 
@@ -185,8 +269,11 @@ const findWarnings = async (ids: readonly string[]): Promise<OperationPreview | 
 /** Restarts selected dead tasks as new arrivals (R9). When there is something to ask, nothing is restarted. */
 export const useRestartTasks = () =>
   useChange(
-    async ({ ids, earlier, ...reason }: RestartRequest): Promise<RestartResult | OperationPreview> =>
-      (earlier === 'ask' ? await findWarnings(ids) : null) ?? (await restart(ids, reason)),
+    async ({ ids, earlier, ...reason }: RestartRequest): Promise<RestartResult | OperationPreview> => {
+      const request: NewOperation = { action: 'restart', filter: { ids: [...ids] }, ...reason };
+      const warnings = earlier === 'ask' && !isRepeat(request) ? await findWarnings(ids) : null;
+      return warnings ?? (await runOperation(request, (created) => followRestart(ids, created)));
+    },
   );
 
 /**
@@ -195,15 +282,16 @@ export const useRestartTasks = () =>
  */
 export const useRestartRest = ({ id, ratePerSecond, canary, canaryPerGroup }: Operation) =>
   useChange(async (ids: readonly string[]) => {
-    if ((await findWarnings(ids)) !== null) return null;
     const size = canaryPerGroup ?? canary ?? defaultCanary;
-    return await client.operations.create({
+    const request: NewOperation = {
       action: 'restart',
       filter: { ids: [...ids] },
       ratePerSecond: ratePerSecond ?? undefined,
       canaryPerGroup: ids.length > size ? size : undefined,
       reason: `Follows operation ${id}`,
-    });
+    };
+    if (!isRepeat(request) && (await findWarnings(ids)) !== null) return null;
+    return await runOperation(request, (created) => Promise.resolve(created));
   });
 
 /** Undoes an operation for the tasks that have not changed since; resolves when that is done. */
@@ -216,21 +304,22 @@ export const undoOperation = async (id: string): Promise<Operation> =>
  */
 export const useRetryNow = () =>
   useChange(async (ids: readonly string[]) => {
-    if ((await findEarlierDead(ids, 'retry-now')) !== null) return null;
-    const created = await client.operations.create({ action: 'retry-now', filter: { ids: [...ids] } });
-    if (created.total === 0) throw new Error('The selected tasks are no longer waiting for a retry.');
-    return await pollWhile(created, ({ state }) => state === 'running');
+    const request: NewOperation = { action: 'retry-now', filter: { ids: [...ids] } };
+    if (!isRepeat(request) && (await findEarlierDead(ids, 'retry-now')) !== null) return null;
+    return await runOperation(request, (created) => {
+      if (created.total === 0) throw new Error('The selected tasks are no longer waiting for a retry.');
+      return pollWhile(created, ({ state }) => state === 'running');
+    });
   });
 
 /** Cancels or restores one task (R26); resolves when that is done. */
 export const useCancelOrRestore = (id: string) =>
-  useChange(async (action: 'cancel' | 'restore') => {
-    const created = await client.operations.create({ action, filter: { ids: [id] } });
-    const { state, done } = await pollWhile(created, (operation) => operation.state === 'running');
-    if (done > 0) return;
-    throw new Error(
-      state === 'running'
-        ? `Operation ${created.id} is still running.`
-        : 'The state of the task has changed in the meantime.',
-    );
-  });
+  useChange((action: 'cancel' | 'restore') =>
+    runOperation({ action, filter: { ids: [id] } }, async (created) => {
+      const { state, done } = await pollWhile(created, (operation) => operation.state === 'running');
+      if (done > 0) return;
+      throw state === 'running'
+        ? new UnknownOutcome('The operation is still running.', placeOfOperation(created.id))
+        : new Error('The state of the task has changed in the meantime.');
+    }),
+  );

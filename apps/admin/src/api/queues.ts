@@ -1,9 +1,11 @@
 import { type Page, type Queue, type QueueConfiguration, withShortRetention } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
-import { client, useChange, useRead, type PauseChange } from './client.js';
+import { client, useChange, useRead } from './client.js';
 import { useLiveList } from './live/live-list.js';
 import { useLive, type LiveScope } from './live/live-updates.js';
 import type { QueueSort } from './queue-sort.js';
+import { changePause, type PauseChange, type PauseState } from './pauses.js';
+import { saveVersion, shownOfPush } from './stored-changes.js';
 
 const nameOf = ({ name }: Queue): string => name;
 
@@ -86,27 +88,54 @@ export const useBacklog = (name: string) => {
   });
 };
 
+const saveQueue = (name: string, given: QueueConfiguration, onlyVersion?: number): Promise<Queue> => {
+  const configuration = withShortRetention(given);
+  const { push } = configuration;
+  return saveVersion({
+    name: ['queue', name, configuration],
+    version: onlyVersion,
+    values: { ...configuration, push: push && shownOfPush(push) },
+    send: () =>
+      client.queues.put(name, configuration, {
+        condition: onlyVersion === undefined ? { onlyCreate: true } : { onlyVersion },
+      }),
+    read: () => client.queues.get(name),
+  });
+};
+
 /** Replaces a queue's configuration; refused when its version is not `onlyVersion`. */
 export const useConfigureQueue = (queue: string, onlyVersion: number) =>
-  useChange((configuration: QueueConfiguration) =>
-    client.queues.put(queue, withShortRetention(configuration), { condition: { onlyVersion } }),
-  );
+  useChange((configuration: QueueConfiguration) => saveQueue(queue, configuration, onlyVersion));
 
 /** Creates a queue; refused when one of that name exists. */
 export const useCreateQueue = () =>
   useChange(
     ({ name, configuration }: { readonly name: string; readonly configuration: QueueConfiguration }) =>
-      client.queues.put(name, withShortRetention(configuration), { condition: { onlyCreate: true } }),
+      saveQueue(name, configuration),
   );
 
 export const useDeleteQueue = (queue: string) => useChange(() => client.queues.delete(queue));
 
+const pauseOf = ({ paused, pauseReason, version, updatedAt }: Queue): PauseState => ({
+  isPaused: paused,
+  reason: pauseReason,
+  version,
+  updatedAt,
+});
+
 /** Pauses or resumes a queue. */
 export const useSetPaused = (queue: string) =>
-  useChange(({ isPaused, reason }: PauseChange) =>
-    isPaused
-      ? client.queues.pause(queue, reason === undefined ? {} : { reason })
-      : client.queues.resume(queue),
+  useChange((change: PauseChange) =>
+    changePause(change, {
+      noun: 'queue',
+      name: queue,
+      read: () => client.queues.get(queue).then(pauseOf),
+      send: () =>
+        (change.isPaused
+          ? client.queues.pause(queue, { reason: change.reason })
+          : client.queues.resume(queue)
+        ).then(pauseOf),
+    }),
   );
 
 /** Opens or closes the breaker of a queue. */

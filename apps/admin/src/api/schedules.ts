@@ -1,10 +1,12 @@
 import { JsonText, SpoolProblem } from '@spool/client';
 import { type Schedule, type ScheduleConfigurationInput, withShortCatchUp } from '@spool/contracts';
 import { skipToken, useQuery } from '@tanstack/react-query';
-import { client, useAction, useChange, useRead, type PauseChange } from './client.js';
+import { client, useAction, useChange, useRead } from './client.js';
 import { useLiveList } from './live/live-list.js';
 import type { LiveScope } from './live/live-updates.js';
 import { payloadClient } from './payload-client.js';
+import { changePause, type PauseChange, type PauseState } from './pauses.js';
+import { saveVersion } from './stored-changes.js';
 
 const nameOf = ({ name }: Schedule): string => name;
 
@@ -69,17 +71,38 @@ export interface ScheduleDraft {
 export const useSaveSchedule = (onlyVersion: number | undefined) =>
   useChange(({ name, settings, task, payloadText }: ScheduleDraft) => {
     const body = { ...withShortCatchUp(settings), task: { ...task, payload: new JsonText(payloadText) } };
-    return payloadClient().schedules.put(name, body, {
-      condition: onlyVersion === undefined ? { onlyCreate: true } : { onlyVersion },
+    return saveVersion({
+      name: ['schedule', name, body],
+      version: onlyVersion,
+      values: body,
+      send: () =>
+        payloadClient().schedules.put(name, body, {
+          condition: onlyVersion === undefined ? { onlyCreate: true } : { onlyVersion },
+        }),
+      read: () => client.schedules.get(name),
     });
   });
 
+const pauseOf = ({ paused, note, version, updatedAt }: Schedule): PauseState => ({
+  isPaused: paused,
+  reason: note,
+  version,
+  updatedAt,
+});
+
 /** Pauses a schedule with a note, or resumes it. */
 export const useSetSchedulePaused = (name: string) =>
-  useChange(({ isPaused, reason: note }: PauseChange) =>
-    isPaused
-      ? client.schedules.pause(name, note === undefined ? {} : { note })
-      : client.schedules.resume(name),
+  useChange((change: PauseChange) =>
+    changePause(change, {
+      noun: 'schedule',
+      name,
+      read: () => client.schedules.get(name).then(pauseOf),
+      send: () =>
+        (change.isPaused
+          ? client.schedules.pause(name, { note: change.reason })
+          : client.schedules.resume(name)
+        ).then(pauseOf),
+    }),
   );
 
 /** Enqueues the schedule's task now. */

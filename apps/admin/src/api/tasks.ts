@@ -11,9 +11,11 @@ import {
 } from '@spool/contracts';
 import { queryOptions, useQuery, useQueryClient } from '@tanstack/react-query';
 import { client, idOf, useChange, useRead, type Reasoned } from './client.js';
+import { deleteDeadTask } from './dead-tasks.js';
 import { pageSize, useLiveList } from './live/live-list.js';
 import { payloadClient } from './payload-client.js';
 import { editQuery } from './payload-edit.js';
+import { hasValues } from './stored-changes.js';
 
 /** A task with payload and history. */
 export const useTask = (id: string) =>
@@ -94,6 +96,23 @@ export const useReschedule = (id: string) =>
 export const useSetPriority = (id: string) =>
   useChange((priority: number) => client.tasks.setPriority(id, priority));
 
+/** Gives a task its previous time or priority, unless somebody has replaced the value that this tab has set. */
+export const undoTaskChange = async (
+  changed: Pick<TaskDetail, 'id' | 'scheduledAt' | 'priority'>,
+  before: Pick<TaskDetail, 'scheduledAt'> | Pick<TaskDetail, 'priority'>,
+): Promise<void> => {
+  const { id } = changed;
+  const present = await client.tasks.get(id);
+  const [member, noun] =
+    'priority' in before ? (['priority', 'priority'] as const) : (['scheduledAt', 'time'] as const);
+  if (hasValues(present, before)) return;
+  if (present[member] !== changed[member])
+    throw new Error(`The ${noun} of task ${id} has changed again since, so it stays as it is.`);
+  await ('priority' in before
+    ? client.tasks.setPriority(id, before.priority)
+    : client.tasks.reschedule(id, before.scheduledAt));
+};
+
 /** A task with its payload as JSON text. */
 type TypedTask = Omit<NewTask, 'payload'> & { readonly payload: string };
 
@@ -122,8 +141,8 @@ export const useTakeBack = (id: string) =>
 export const useDeleteTask = (id: string) =>
   useChange(async ({ reason }: Reasoned) => {
     if (reason === undefined) return await client.tasks.delete(id);
-    const [result] = (await client.deadTasks.delete([id], { reason })).results;
-    if (result !== undefined && result.status !== 'ok') throw new Error(result.detail);
+    const [refusal] = await deleteDeadTask(id, { reason });
+    if (refusal !== undefined) throw new Error(refusal.detail);
   });
 
 /** A search for a text reads many rows, so it is repeated less often. */

@@ -1,6 +1,7 @@
 import { TextInput, type ButtonProps } from '@mantine/core';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import { useAction, type Action, type PauseChange } from '../../api/client.js';
+import { useAction, type Action } from '../../api/client.js';
+import type { PauseChange, PauseState } from '../../api/pauses.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, DialogForm } from '../../ui/buttons/buttons.js';
 import { openDialog } from '../../ui/page/dialogs.js';
@@ -45,22 +46,22 @@ const PauseForm = ({ texts, pause, notifyFailure, onClose }: PauseFormProps) => 
 
 const pauseWith = (reason: string | null): PauseChange => ({ isPaused: true, ...(reason ? { reason } : {}) });
 
-interface PauseButtonProps<Data> extends Pick<ButtonProps, 'variant' | 'size'> {
+interface PauseButtonProps extends Pick<ButtonProps, 'variant' | 'size'> {
   readonly name: string;
   readonly isPaused: boolean;
   /** The reason of the present pause, which an undo of its end restores. */
   readonly reason: string | null;
-  readonly action: Action<Data, PauseChange>;
+  readonly action: Action<PauseState, PauseChange>;
   readonly texts: PauseTexts;
 }
 
 /** Pauses a queue or a schedule with a reason, or resumes it. Both can be undone. */
-export const PauseButton = <Data,>(props: PauseButtonProps<Data>) => {
+export const PauseButton = (props: PauseButtonProps) => {
   const { name, isPaused, reason, texts, variant = 'subtle', size = 'compact-xs' } = props;
   const { run, runAsync, isPending } = props.action;
   const notifyFailure = (error: Error) => showFailure(`${name} was not changed`, error);
-  const showChange = (message: string, undoneMessage: string, undoing: PauseChange) => () =>
-    showUndoable({ message, undo: () => runAsync(undoing).then(() => undoneMessage) });
+  const showChange = (message: string, undoneMessage: string, undoing: PauseChange) => (undoes: PauseState) =>
+    showUndoable({ message, undo: () => runAsync({ ...undoing, undoes }).then(() => undoneMessage) });
   const resume = () =>
     run(
       { isPaused: false },

@@ -2,10 +2,12 @@ import { notifications } from '@mantine/notifications';
 import { counted, type ItemRefusal } from '@spool/contracts';
 import { useState, type ReactNode } from 'react';
 import { isSignedOut, useChange } from '../../api/client.js';
+import { UnknownOutcome } from '../../api/lost-answers.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
 import { undoKeys, useKeyCommands } from '../../ui/keys.js';
 import { visibleNode } from '../../ui/text/text.js';
 import { describeError, sessionEndedText } from '../reads/query-result.js';
+import { OutcomeAdvice } from './unknown-outcome.js';
 
 export const toastFrame = { withBorder: true, closeButtonProps: { 'aria-label': 'Close' } };
 
@@ -17,14 +19,22 @@ export const showSuccess = (message: ReactNode): void => {
   notifications.show({ message: visibleNode(message), autoClose: toastMs, ...toastFrame });
 };
 
-/** Shows why an action failed, until the operator closes it. */
+/** Shows why an action failed, until the operator closes it. `title` is left out if the action may have succeeded. */
 export const showFailure = (title: string, error: Error): void => {
   notifications.show({
-    title: visibleNode(title),
-    message: isSignedOut(error) ? sessionEndedText : describeError(error),
+    ...(error instanceof UnknownOutcome
+      ? {
+          title: 'The outcome is unknown',
+          message: <OutcomeAdvice error={error} />,
+          color: 'var(--state-paused)',
+        }
+      : {
+          title: visibleNode(title),
+          message: isSignedOut(error) ? sessionEndedText : describeError(error),
+          color: 'var(--state-dead)',
+        }),
     autoClose: false,
     ...toastFrame,
-    color: 'var(--state-dead)',
     // Mantine dims the text below a title, to less than the contrast that WCAG asks for.
     styles: { description: { color: 'var(--text)' } },
   });
