@@ -165,7 +165,7 @@ describe('a console with 450 queues and 250 workers', () => {
     await target.fill('team-1');
     await target.press('Escape');
     await expectValue(target, last);
-    await target.fill('team-1');
+    await target.focus();
     await target.press('Tab');
     await page.getByLabel('Dead tasks stay').selectOption('for a limited time');
     await page.getByLabel('Dead tasks are kept').fill('2d');

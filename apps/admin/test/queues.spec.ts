@@ -174,7 +174,7 @@ describe('a queue', () => {
 
     await form.getByRole('button', { name: 'Create queue' }).click();
     await expectShown(form.getByText('This must be at least 1.'));
-    await expectShown(form.getByText('"maxMs" must be at least "initialMs".'));
+    await expectShown(form.getByText('The maximum delay must be at least the first delay.'));
     await form.getByLabel('Attempts').fill('3');
     await form.getByText('Delays between retries').click();
     await form.getByRole('button', { name: 'Create queue' }).click();

@@ -52,7 +52,7 @@ describe('schedules', () => {
     await dialog.getByLabel('From').fill('2026-01-01T00:00:00');
     await dialog.getByLabel('To').fill('2025-01-01T00:00:00');
     await dialog.getByRole('button', { name: 'Show times' }).click();
-    await expectShown(dialog.getByText('"to" must be later than "from".'));
+    await expectShown(dialog.getByText('“To” must be later than “From”.'));
     await dialog.getByLabel('To').fill('2026-01-03T00:00:00');
     await dialog.getByRole('button', { name: 'Show times' }).click();
     await expectShown(dialog.getByText('2 tasks will be enqueued'));
@@ -99,7 +99,7 @@ describe('schedules', () => {
     await panel.getByLabel('Payload').fill('{ "days": 30 }');
     await create();
     await expectShown(issueOf('Name').getByText('A schedule with this name already exists.'));
-    await expectGone(panel.locator('.form-failure'));
+    await expectGone(panel.locator('.form-failure:visible'));
     await panel.getByLabel('Name').fill('clean-up');
     await panel.getByLabel('Queue').fill('nosuch');
     await create();

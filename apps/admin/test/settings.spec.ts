@@ -33,7 +33,7 @@ describe('API keys', () => {
     await page.getByRole('button', { name: 'Create an API key' }).click();
     const form = page.getByRole('complementary', { name: 'Create an API key' });
     await form.getByRole('button', { name: 'Create key' }).click();
-    await expectShown(form.getByText('"name" has at least one character.'));
+    await expectShown(form.getByText('Fill in this field.'));
     await form.getByLabel('Name').fill('shop');
     await form.getByLabel('read: read everything').check();
     await form.getByRole('button', { name: 'Create key' }).click();

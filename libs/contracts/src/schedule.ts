@@ -254,7 +254,11 @@ export const backfillRequest = z
 export type BackfillRequest = z.output<typeof backfillRequest>;
 
 /** The runs of a backfill, in the order of their times. */
-export const backfillResponse = z.object({ runs: z.array(scheduleRun) });
+export const backfillResponse = z.object({
+  runs: z.array(scheduleRun),
+  enqueued: z.int().optional().describe('How many of the runs this call has made. A dry run leaves it out.'),
+});
+export type BackfillResponse = z.output<typeof backfillResponse>;
 
 /** A request for the next times of a specification that is not stored. */
 export const previewRequest = z

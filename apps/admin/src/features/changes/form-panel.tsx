@@ -1,47 +1,17 @@
-import { zodResolver } from '@hookform/resolvers/zod';
 import { Button, Group, Modal } from '@mantine/core';
-import { issueMessage } from '@spool/contracts';
-import { useState, type FormEvent, type FormEventHandler, type KeyboardEvent, type ReactNode } from 'react';
-import { useForm, type DefaultValues, type FieldPath, type FieldValues } from 'react-hook-form';
-import type { z } from 'zod';
-import { isSignedOut } from '../../api/client.js';
+import { useState, type FormEventHandler, type KeyboardEvent, type ReactNode } from 'react';
 import { CopyText } from '../../ui/buttons/buttons.js';
 import { guardPageForm } from '../../ui/forms/unsaved-edits.js';
 import { SidePanel } from '../../ui/page/page.js';
 import { UntrustedBlock, visibleNode } from '../../ui/text/text.js';
-import { describeError, sessionEndedText } from '../reads/query-result.js';
+import { FormFailure, type FormFailureProps } from './form-failure.js';
 import './form-panel.css';
 
-/** A form whose values are parsed by a schema, and validated when a field loses the focus. */
-export const useSchemaForm = <Input extends FieldValues, Output>(
-  schema: z.ZodType<Output, Input>,
-  defaultValues: DefaultValues<Input>,
-) => {
-  const form = useForm<Input, unknown, Output>({
-    resolver: zodResolver(schema, { error: issueMessage }),
-    defaultValues,
-    mode: 'onTouched',
-  });
-  return {
-    form,
-    /** The properties of the input of a field. */
-    field: (name: FieldPath<Input>) => ({
-      ...form.register(name),
-      error: form.getFieldState(name, form.formState).error?.message,
-    }),
-    /** The handler of the form's submit event. */
-    submit: (onValues: (values: Output) => void) => (event: FormEvent) =>
-      void form.handleSubmit(onValues)(event),
-  };
-};
-
-interface PanelFormProps {
+interface PanelFormProps extends FormFailureProps {
   /** The accessible name, when the panel has more than the form. */
   readonly label?: string;
   readonly submitLabel: string;
   readonly isBusy: boolean;
-  readonly error: Error | null;
-  readonly describe?: (error: Error) => string;
   readonly onSubmit: FormEventHandler;
   readonly onClose: () => void;
   readonly children: ReactNode;
@@ -49,7 +19,7 @@ interface PanelFormProps {
 
 /** A form in a panel, with its error and its buttons. Its call must end in `afterSave`, or the panel asks before it closes. */
 export const PanelForm = (props: PanelFormProps) => {
-  const { label, submitLabel, isBusy, error, describe = describeError, onSubmit, onClose, children } = props;
+  const { label, submitLabel, isBusy, onSubmit, onClose, children, ...failure } = props;
   // Fields keep keys from the panel. React also reports the keys of a dialog that the form has opened.
   const closeOnEscape = ({ key, defaultPrevented, target, currentTarget }: KeyboardEvent) => {
     const isInForm = target instanceof Node && currentTarget.contains(target);
@@ -66,11 +36,7 @@ export const PanelForm = (props: PanelFormProps) => {
     >
       {children}
       <div className="form-footer">
-        {error !== null && (
-          <p className="form-failure" role="alert">
-            {isSignedOut(error) ? sessionEndedText : describe(error)}
-          </p>
-        )}
+        <FormFailure {...failure} />
         <Group justify="flex-end" gap="xs">
           <Button variant="default" onClick={onClose}>
             Cancel

@@ -1,6 +1,12 @@
 /** The dialogs that pause a limit key, or give it its own limits. */
 import { Checkbox, NativeSelect, SimpleGrid, Stack, TextInput } from '@mantine/core';
-import { type KeyOverride, keyLimitsRequest, limitKey as limitKeySchema, limits } from '@spool/contracts';
+import {
+  type KeyOverride,
+  keyLimitsRequest,
+  limitKey as limitKeySchema,
+  limits,
+  queueName,
+} from '@spool/contracts';
 import { useController, useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { useAllOverrides, usePauseKey, useSetKeyLimits } from '../../api/overrides.js';
@@ -9,7 +15,8 @@ import { DialogForm } from '../../ui/buttons/buttons.js';
 import { durationChoices, formatTime, minuteMs } from '../../ui/format.js';
 import { openDialog } from '../../ui/page/dialogs.js';
 import { RelativeTime, useZone, zoneName } from '../../ui/time/time.js';
-import { useSchemaForm } from '../changes/form-panel.js';
+import { FormFailure } from '../changes/form-failure.js';
+import { useSchemaForm } from '../changes/schema-form.js';
 import { showSuccess } from '../changes/toasts.js';
 import { limit, limitValuesOf } from '../queues/limit-values.js';
 import { QueuesPicker } from '../queues/queue-picker.js';
@@ -30,27 +37,31 @@ const useEndChoices = (until: string | null) => {
 
 const terms = {
   forMs: z.string().transform((text) => (text === '' || text === endless.value ? undefined : Number(text))),
-  reason: z.string().transform((text) => text.trim() || undefined),
+  reason: z
+    .string()
+    .max(limits.reasonCharacters)
+    .transform((text) => text || undefined),
 };
 const reasonField = {
   label: 'Reason',
   description: 'Shown to every operator; optional',
   autoComplete: 'off',
-  maxLength: limits.reasonCharacters,
 };
 
 /** The dialog asks for the key only if it was opened without one. */
 const keyField = { label: 'Limit key', autoComplete: 'off', spellCheck: false, 'data-autofocus': true };
 
+const takeFocus = (element: HTMLElement | null): void => element?.focus();
+
 const Failure = ({ text }: { readonly text: string }) => (
-  <p className="form-failure" role="alert">
+  <p className="form-failure" role="alert" tabIndex={-1} ref={takeFocus}>
     {text}
   </p>
 );
 
 const pauseForm = z.object({
   limitKey: limitKeySchema,
-  queues: z.array(z.string()).min(1, 'Choose at least one queue.'),
+  queues: z.array(queueName).min(1, 'Choose at least one queue.'),
   shorten: z.boolean(),
   ...terms,
 });
@@ -80,7 +91,7 @@ const PresentPause = ({ queue, limitKey, pause }: KeyOverride) =>
   );
 
 const PauseKeyForm = ({ limitKey, queues, onClose }: PauseKeyProps) => {
-  const { form, field, submit } = useSchemaForm(pauseForm, {
+  const { form, field, submit, refusals } = useSchemaForm(pauseForm, {
     limitKey,
     queues: [...queues],
     shorten: false,
@@ -89,10 +100,10 @@ const PauseKeyForm = ({ limitKey, queues, onClose }: PauseKeyProps) => {
   });
   const chosen = useController({ control: form.control, name: 'queues' });
   const [forMs, typedKey] = useWatch({ control: form.control, name: ['forMs', 'limitKey'] });
-  const present = (useAllOverrides(typedKey).data?.items ?? []).filter(
+  const present = (useAllOverrides(limitKey || typedKey.trim()).data?.items ?? []).filter(
     (one) => one.pause !== null && chosen.field.value.includes(one.queue),
   );
-  const { run, isPending, data } = usePauseKey();
+  const { run, isPending, data, error: failure } = usePauseKey();
   const { kept = [], refused = [] } = data ?? {};
   const duration = durations.find(({ value }) => value === forMs)?.label;
   const lasting = duration === undefined ? endless.label : `for ${duration}`;
@@ -131,6 +142,7 @@ const PauseKeyForm = ({ limitKey, queues, onClose }: PauseKeyProps) => {
         {refused.map(({ queue, error }) => (
           <Failure key={queue} text={`The key was not paused in ${queue}. ${describeError(error)}`} />
         ))}
+        <FormFailure refusals={refusals} error={failure} />
       </Stack>
     </DialogForm>
   );
@@ -172,9 +184,9 @@ const AfterEnd = ({ queue, limits: present }: Pick<KeyOverride, 'queue' | 'limit
 
 const KeyLimitsForm = ({ queue, limitKey, limits: given, onClose }: KeyLimitsProps) => {
   const values = { limitKey, ...limitValuesOf(given ?? {}), forMs: '', reason: given?.reason ?? '' };
-  const { form, field, submit } = useSchemaForm(limitsForm, values);
+  const { form, field, submit, refusals } = useSchemaForm(limitsForm, values);
   const [forMs, typedKey] = useWatch({ control: form.control, name: ['forMs', 'limitKey'] });
-  const { data, isLoading } = useAllOverrides(typedKey);
+  const { data, isLoading } = useAllOverrides(limitKey || typedKey.trim());
   // Limits that end while the dialog is open keep their past end, which the service refuses. They must not become endless.
   const present = data?.items.find((one) => one.queue === queue)?.limits ?? given;
   const presentEnd = present?.until ?? null;
@@ -216,7 +228,7 @@ const KeyLimitsForm = ({ queue, limitKey, limits: given, onClose }: KeyLimitsPro
         <NativeSelect label="Lasts" data={useEndChoices(presentEnd)} {...field('forMs')} />
         {hasEnd && <AfterEnd queue={queue} limits={present} />}
         <TextInput {...reasonField} {...field('reason')} />
-        {error !== null && <Failure text={`The limits were not set. ${describeError(error)}`} />}
+        <FormFailure refusals={refusals} error={error} />
       </Stack>
     </DialogForm>
   );

@@ -1,12 +1,23 @@
 import { formatCount, type QueueLimits } from '@spool/contracts';
 import { z } from 'zod';
 import { formatExactDuration } from '../../ui/format.js';
-import { duration, optionalNumber } from '../../ui/forms/field-values.js';
+import { optionalDuration, optionalNumber } from '../../ui/forms/field-values.js';
+
+const defaultPeriodMs = 60_000;
 
 export const limit = z.object({
   maxInProgress: optionalNumber,
   rate: z
-    .object({ tasks: optionalNumber, perMs: duration, burst: optionalNumber })
+    .object({ tasks: optionalNumber, perMs: optionalDuration, burst: optionalNumber })
+    .refine(({ tasks, perMs }) => tasks === undefined || perMs !== undefined, {
+      path: ['perMs'],
+      message: 'Enter the period, such as 1 min.',
+    })
+    .refine(
+      ({ tasks, perMs = defaultPeriodMs, burst = 0 }) =>
+        tasks !== undefined || (perMs === defaultPeriodMs && burst === 0),
+      { path: ['tasks'], message: 'Enter the dequeues. For no rate, also empty “Period” and “Burst”.' },
+    )
     .transform((rate) => (rate.tasks === undefined ? undefined : rate)),
 });
 
@@ -20,7 +31,7 @@ export const limitValuesOf = ({ maxInProgress, rate }: QueueLimits = {}): z.inpu
   maxInProgress: String(maxInProgress ?? ''),
   rate: {
     tasks: String(rate?.tasks ?? ''),
-    perMs: formatExactDuration(rate?.perMs ?? 60_000),
+    perMs: formatExactDuration(rate?.perMs ?? defaultPeriodMs),
     burst: String(rate?.burst ?? ''),
   },
 });

@@ -66,7 +66,8 @@ export const QueuePicker = ({ value, onChange, onBlur, all, ...input }: QueuePic
           }}
           onKeyDown={onKeyDown}
           onBlur={() => {
-            close(typed === null ? value : (meantName(text, names) ?? value));
+            // A form keeps a name that is no queue's, and is refused. The earlier name would be saved unnoticed.
+            close(typed === null ? value : (meantName(text, names) ?? (all === undefined ? text : value)));
             onBlur?.();
           }}
         />
@@ -92,10 +93,21 @@ interface QueuesPickerProps {
   readonly onChange: (names: string[]) => void;
 }
 
-/** A choice of several queues. */
+/** A choice of several queues. A typed name is also taken when the field loses the focus. */
 export const QueuesPicker = (props: QueuesPickerProps) => {
   const [typed, setTyped] = useState('');
   const { names, note } = queueChoicesOf(useQueueNames(), typed, useLacksQueueNames());
+  const text = typed.trim();
+  const takeTyped = (): void => {
+    if (text !== '' && !props.value.includes(text)) props.onChange([...props.value, text]);
+    setTyped('');
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' || text === '') return;
+    // The form must not be sent without the typed name.
+    event.preventDefault();
+    if (names.length === 0) takeTyped();
+  };
   return (
     <MultiSelect
       {...props}
@@ -103,6 +115,8 @@ export const QueuesPicker = (props: QueuesPickerProps) => {
       searchable
       searchValue={typed}
       onSearchChange={setTyped}
+      onBlur={takeTyped}
+      onKeyDown={onKeyDown}
       selectFirstOptionOnChange={typed !== ''}
       data={note === null ? names : [...names, { value: note, label: note, disabled: true }]}
       filter={({ options }) => options}

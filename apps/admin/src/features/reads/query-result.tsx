@@ -6,6 +6,7 @@ import { isUnreachable } from '../../api/live/live-updates.js';
 import { formatDuration } from '../../ui/format.js';
 import { showMarks } from '../../ui/text/direction-marks.js';
 import { useAgeMs } from '../../ui/time/time.js';
+import { describeIssue, inConsoleWords } from './console-words.js';
 
 /**
  * A gateway whose own sign-in has ended redirects the console's requests. The browser reports a redirect to another host
@@ -15,12 +16,12 @@ const mayBeGatewaySignIn = (error: Error): boolean =>
   error instanceof SpoolConnectionError ||
   (error instanceof SpoolProblem && error.code === 'unexpected_answer' && error.status < 404);
 
-/** Returns the message of an error; the messages of its fields, if it has any. */
+/** Returns the message of an error in the console's words; the messages of its fields, if it has any. */
 export const describeError = (error: Error): string =>
   showMarks(
     error instanceof SpoolProblem && error.errors.length > 0
-      ? error.errors.map(({ path, message }) => `${path}: ${message}`).join(' ')
-      : `${error.message}${mayBeGatewaySignIn(error) ? ' If your sign-in at a gateway has ended, reload the page.' : ''}`,
+      ? [...new Set(error.errors.map(describeIssue))].join(' ')
+      : `${inConsoleWords(error.message)}${mayBeGatewaySignIn(error) ? ' If your sign-in at a gateway has ended, reload the page.' : ''}`,
   );
 
 /** The service's own message is about credentials, and would be wrong after the next sign-in. */
@@ -103,7 +104,7 @@ export const FilterIssues = ({ messages, children }: FilterIssuesProps) => (
   <div className="notice" role="alert">
     <h2>Correct the filter</h2>
     {messages.map((message, index) => (
-      <p key={index}>{showMarks(message)}</p>
+      <p key={index}>{showMarks(inConsoleWords(message))}</p>
     ))}
     {children}
   </div>

@@ -10,10 +10,10 @@ import { IsolatedText } from '../../ui/text/text.js';
 import { describeError } from '../reads/query-result.js';
 import './sign-in.css';
 
+const isWrong = (error: Error): boolean => error instanceof SpoolProblem && error.code === 'unauthenticated';
+
 const describeFailure = (error: Error): string =>
-  error instanceof SpoolProblem && error.code === 'unauthenticated'
-    ? 'The username or the password is wrong.'
-    : describeError(error);
+  isWrong(error) ? 'The username or the password is wrong.' : describeError(error);
 
 const PasswordForm = ({ from = '/', editor }: Pick<SignInFormProps, 'from' | 'editor'>) => {
   const router = useRouter();
@@ -21,19 +21,25 @@ const PasswordForm = ({ from = '/', editor }: Pick<SignInFormProps, 'from' | 'ed
   const [username, setUsername] = useState(editor ?? '');
   const [password, setPassword] = useState('');
   const passwordField = useRef<HTMLInputElement>(null);
+  const signInAs = (name: string): void =>
+    signIn.run(
+      { username: name, password },
+      {
+        onSuccess: () => editor === undefined && router.history.push(withBasePath(from)),
+        onError: (error) => {
+          // The API can create an operator whose name ends in a space.
+          if (name !== username && isWrong(error)) signInAs(username);
+          // The button was disabled during the call and has lost the focus.
+          else passwordField.current?.select();
+        },
+      },
+    );
   return (
     <form
       className="sign-in-password"
       onSubmit={(event) => {
         event.preventDefault();
-        signIn.run(
-          { username, password },
-          {
-            onSuccess: () => editor === undefined && router.history.push(withBasePath(from)),
-            // The button was disabled during the call and has lost the focus.
-            onError: () => passwordField.current?.select(),
-          },
-        );
+        signInAs(username.trim() || username);
       }}
     >
       <TextInput

@@ -10,7 +10,8 @@ import {
 import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { useChannelSecret, usePutChannel } from '../../api/alerts.js';
-import { PanelForm, useSchemaForm } from '../../features/changes/form-panel.js';
+import { PanelForm } from '../../features/changes/form-panel.js';
+import { useSchemaForm } from '../../features/changes/schema-form.js';
 import { PreviousSecret, RotateSecret } from '../../features/changes/signing-secret.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { queuePatternsText, QueuesField } from '../../features/queues/queues-field.js';
@@ -124,7 +125,7 @@ interface ChannelPanelProps {
 
 export const ChannelPanel = ({ channel, channels, onClose }: ChannelPanelProps) => {
   const takenNames = channel === undefined ? channels.map(({ name }) => name) : [];
-  const { form, field, submit } = useSchemaForm(formOf(takenNames), valuesOf(channel));
+  const { form, field, submit, refusals } = useSchemaForm(formOf(takenNames), valuesOf(channel));
   const type = useWatch({ control: form.control, name: 'type' });
   const { run, isPending, error } = usePutChannel(channel);
   const title = channel === undefined ? 'Add a channel' : `Channel ${channel.name}`;
@@ -133,6 +134,7 @@ export const ChannelPanel = ({ channel, channels, onClose }: ChannelPanelProps) 
       <PanelForm
         submitLabel="Save channel"
         isBusy={isPending}
+        refusals={refusals}
         error={error}
         onClose={onClose}
         onSubmit={submit((values) =>

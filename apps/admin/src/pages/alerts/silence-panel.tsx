@@ -2,7 +2,8 @@ import { NativeSelect, TextInput } from '@mantine/core';
 import { healthProblemKind, newAlertSilence } from '@spool/contracts';
 import { z } from 'zod';
 import { useCreateSilence } from '../../api/alerts.js';
-import { PanelForm, useSchemaForm } from '../../features/changes/form-panel.js';
+import { PanelForm } from '../../features/changes/form-panel.js';
+import { useSchemaForm } from '../../features/changes/schema-form.js';
 import { showSuccess } from '../../features/changes/toasts.js';
 import { durationChoices, hourMs } from '../../ui/format.js';
 import { afterSave } from '../../ui/forms/unsaved-edits.js';
@@ -25,7 +26,7 @@ interface SilencePanelProps {
 }
 
 export const SilencePanel = ({ queue, kind = '', onClose }: SilencePanelProps) => {
-  const { field, submit } = useSchemaForm(silenceForm, {
+  const { field, submit, refusals } = useSchemaForm(silenceForm, {
     queue,
     kind,
     durationMs: String(hourMs),
@@ -37,6 +38,7 @@ export const SilencePanel = ({ queue, kind = '', onClose }: SilencePanelProps) =
       <PanelForm
         submitLabel="Silence"
         isBusy={isPending}
+        refusals={refusals}
         error={error}
         onClose={onClose}
         onSubmit={submit((silence) =>

@@ -16,13 +16,14 @@ import {
 import { z } from 'zod';
 import { useEnqueue, useTask } from '../../api/tasks.js';
 import { TaskLink } from '../../features/addresses/links.js';
-import { PanelForm, useSchemaForm } from '../../features/changes/form-panel.js';
+import { PanelForm } from '../../features/changes/form-panel.js';
+import { useSchemaForm } from '../../features/changes/schema-form.js';
 import { showSuccess } from '../../features/changes/toasts.js';
 import { QueryResult } from '../../features/reads/query-result.js';
 import { priorityChoices } from '../../features/task-actions/task-actions.js';
 import { findPayloadIssue } from '../../features/tasks/payload-issue.js';
 import { formatExactDuration } from '../../ui/format.js';
-import { optionalDuration } from '../../ui/forms/field-values.js';
+import { optionalDuration, timeText } from '../../ui/forms/field-values.js';
 import { afterSave } from '../../ui/forms/unsaved-edits.js';
 import { SidePanel } from '../../ui/page/page.js';
 import { timeOfField, useZone, zoneName } from '../../ui/time/time.js';
@@ -34,7 +35,12 @@ const payloadText = z.string().superRefine((text, context) => {
 
 /** A text that may be left out. */
 const optional = <Output,>(schema: z.ZodType<Output, string>) =>
-  z.union([z.literal('').transform(() => undefined), schema]);
+  z
+    .string()
+    .transform((text) => text || undefined)
+    .pipe(schema.optional());
+
+const optionalTime = optional(timeText.transform(timeOfField));
 
 const attempts = z
   .string()
@@ -60,9 +66,9 @@ const enqueueForm = z
     payload: payloadText,
     type: optional(taskType),
     threadId: optional(threadId),
-    scheduledAt: optional(z.string().transform(timeOfField)),
+    scheduledAt: optionalTime,
     ttlMs: timeToLive,
-    expiresAt: optional(z.string().transform(timeOfField)),
+    expiresAt: optionalTime,
     maxAttempts: optional(attempts),
     dedupKey: optional(dedupKey),
     priority: priorityText,
@@ -158,7 +164,7 @@ interface EnqueueFormProps {
 
 const EnqueueForm = ({ queue, copied, onClose }: EnqueueFormProps) => {
   const { name, paused } = queue;
-  const { field, submit } = useEnqueueForm(copied);
+  const { field, submit, refusals } = useEnqueueForm(copied);
   const enqueue = useEnqueue(name);
   const save = submit((task) =>
     enqueue.run(task, {
@@ -176,6 +182,7 @@ const EnqueueForm = ({ queue, copied, onClose }: EnqueueFormProps) => {
     <PanelForm
       submitLabel="Enqueue"
       isBusy={enqueue.isPending}
+      refusals={refusals}
       error={enqueue.error}
       onSubmit={save}
       onClose={onClose}

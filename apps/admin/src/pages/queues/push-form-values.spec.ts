@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { issueMessage, queuePush } from '@spool/contracts';
 import {
-  fieldErrorOf,
+  atPushField,
   newPushForm,
   newSigningSecret,
   pushForm,
@@ -48,11 +48,11 @@ describe('the form of push', () => {
   });
 
   it.each([
-    ['/push/url', { name: 'url', message: 'No.' }],
-    ['/push/headers/X-Key', { name: 'headers', message: 'X-Key: No.' }],
-    ['/maxRunMs', { name: 'timeoutMs', message: 'No.' }],
-    ['/lookahead', { name: null, message: 'No.' }],
+    ['/push/url', { path: '/url', message: 'No.' }],
+    ['/push/headers/X-Key', { path: '/headers', message: 'X-Key: No.' }],
+    ['/maxRunMs', { path: '/timeoutMs', message: 'No.' }],
+    ['/lookahead', { path: '/lookahead', message: 'No.' }],
   ])('places an issue of the service at %s', (path, expected) => {
-    expect(fieldErrorOf({ path, message: 'No.' })).toEqual(expected);
+    expect(atPushField({ path, message: 'No.' })).toEqual(expected);
   });
 });

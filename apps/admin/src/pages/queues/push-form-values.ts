@@ -1,5 +1,6 @@
 import { issueMessage, queuePush, queuePushRequest, type QueuePush } from '@spool/contracts';
 import { z } from 'zod';
+import type { Issue } from '../../features/reads/console-words.js';
 import { formatExactDuration } from '../../ui/format.js';
 import { duration, number } from '../../ui/forms/field-values.js';
 
@@ -63,11 +64,12 @@ export const pushValuesOf = (push: QueuePush | null): PushValues => {
 
 const fields = ['url', 'secret', 'timeoutMs', 'graceMs', 'concurrency', 'headers'] as const;
 
-/** Places an issue that the service found. The form has no `maxRunMs`, which bounds the timeout. */
-export const fieldErrorOf = ({ path, message }: { readonly path: string; readonly message: string }) => {
+/** Gives an issue of the service the path of its field. The form has no `maxRunMs`, which bounds the timeout. */
+export const atPushField = ({ path, message }: Issue): Issue => {
   const [, , member, header] = path.split('/');
+  const field = fields.find((name) => name === member) ?? (path === '/maxRunMs' ? 'timeoutMs' : null);
   return {
-    name: fields.find((field) => field === member) ?? (path === '/maxRunMs' ? 'timeoutMs' : null),
+    path: field === null ? path : `/${field}`,
     message: header === undefined ? message : `${header}: ${message}`,
-  } as const;
+  };
 };

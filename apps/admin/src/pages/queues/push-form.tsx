@@ -1,19 +1,18 @@
 import { Input, SimpleGrid, Textarea, TextInput } from '@mantine/core';
-import { SpoolProblem } from '@spool/client';
 import { hiddenValue } from '@spool/contracts';
 import { useState } from 'react';
 import { useWatch, type UseFormRegisterReturn } from 'react-hook-form';
 import { useConfigurePush } from '../../api/push.js';
-import { PanelForm, useSchemaForm } from '../../features/changes/form-panel.js';
+import { PanelForm } from '../../features/changes/form-panel.js';
+import { issuesOfProblem, useSchemaForm } from '../../features/changes/schema-form.js';
 import { showSuccess } from '../../features/changes/toasts.js';
 import { CopyText } from '../../ui/buttons/buttons.js';
 import { afterSave } from '../../ui/forms/unsaved-edits.js';
 import { SidePanel } from '../../ui/page/page.js';
-import { fieldErrorOf, newPushForm, newSigningSecret, pushForm, pushValuesOf } from './push-form-values.js';
+import { atPushField, newPushForm, newSigningSecret, pushForm, pushValuesOf } from './push-form-values.js';
 import { describeRefusal, type QueuePanelProps } from './queue-form.js';
 
-const fieldErrorsOf = (error: Error | null) =>
-  error instanceof SpoolProblem ? error.errors.map(fieldErrorOf) : [];
+const issuesOf = (error: Error) => issuesOfProblem(error).map(atPushField);
 
 interface SecretFieldProps {
   readonly isNew: boolean;
@@ -46,27 +45,22 @@ export const PushPanel = ({ queue, onClose }: QueuePanelProps) => {
   const [{ name, version, push }] = useState(queue);
   const isNew = push === null;
   const [values] = useState(() => ({ ...pushValuesOf(push), secret: isNew ? newSigningSecret() : '' }));
-  const { form, field, submit } = useSchemaForm(isNew ? newPushForm : pushForm, values);
+  const { form, field, submit, refusals } = useSchemaForm(isNew ? newPushForm : pushForm, values, issuesOf);
   const secret = useWatch({ control: form.control, name: 'secret' });
   const configure = useConfigurePush(name, version, push);
   const save = submit((changed) =>
     configure.run(changed, {
       onSuccess: afterSave(onClose),
       notify: () => showSuccess(`${name} pushes its tasks`),
-      onError: (error) => {
-        for (const { name: at, message } of fieldErrorsOf(error).toReversed())
-          if (at !== null) form.setError(at, { message }, { shouldFocus: true });
-      },
     }),
   );
-  const placed = fieldErrorsOf(configure.error);
-  const isAtFields = placed.length > 0 && placed.every(({ name: at }) => at !== null);
   return (
     <SidePanel label={`Push of ${name}`} title="Push" onClose={onClose}>
       <PanelForm
         submitLabel="Save"
         isBusy={configure.isPending}
-        error={isAtFields ? null : configure.error}
+        refusals={refusals}
+        error={configure.error}
         describe={describeRefusal}
         onSubmit={save}
         onClose={onClose}

@@ -2,10 +2,11 @@ import { Button, Group, Modal } from '@mantine/core';
 import { formatCount, type PushSecret, type QueuePush } from '@spool/contracts';
 import { useProblems } from '../../api/monitoring.js';
 import { usePushSecret, useRemovePush } from '../../api/push.js';
-import { useMissingPermission, useSession } from '../../api/session.js';
+import { useMissingPermission } from '../../api/session.js';
 import { PreviousSecret, RotateSecret } from '../../features/changes/signing-secret.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { ActionMenu } from '../../ui/buttons/action-menu.js';
+import { useMissingAdministration } from '../../features/sign-in/administrator.js';
 import { ActionButton, ConfirmedAction, CopyText, DialogAction } from '../../ui/buttons/buttons.js';
 import { formatExactDuration } from '../../ui/format.js';
 import { Facts, PageActions, Section } from '../../ui/page/page.js';
@@ -17,13 +18,6 @@ import './push-section.css';
 interface QueueProps {
   readonly queue: string;
 }
-
-/** Why the operator may not choose or try an address; null when they may. */
-const useMissingForPush = (): string | null => {
-  const missing = useMissingPermission('admin');
-  const coversEveryQueue = useSession().data?.queues.includes('*') ?? false;
-  return missing ?? (coversEveryQueue ? null : 'This needs an administrator of every queue.');
-};
 
 /** Shown while Spool refuses the address of a queue. */
 export const RefusedPushBanner = ({ queue }: QueueProps) => {
@@ -88,7 +82,7 @@ const RemoveAction = ({ queue }: QueueProps) => {
     <ConfirmedAction
       label="Remove push"
       isDestructive
-      disabledReason={useMissingForPush()}
+      disabledReason={useMissingAdministration()}
       title={`Remove the push of ${queue}?`}
       confirmLabel="Remove it"
       isBusy={isPending}
@@ -113,7 +107,7 @@ interface PushSectionProps extends QueueProps {
 
 /** The push of a queue with its actions, or the offer to set it up. */
 export const PushSection = ({ queue, push, onConfigure }: PushSectionProps) => {
-  const disabledReason = useMissingForPush();
+  const disabledReason = useMissingAdministration();
   const configure = (
     <ActionButton
       label={push === null ? 'Set up push' : 'Change push'}

@@ -14,7 +14,7 @@ import { FormFold } from '../../features/changes/form-panel.js';
 import { QueuePicker } from '../../features/queues/queue-picker.js';
 import { defaultValues, type ConfigurationValues } from './queue-form-values.js';
 
-export type Field = FieldPath<ConfigurationValues>;
+type Field = FieldPath<ConfigurationValues>;
 
 const useField = (name: Field) => {
   const { register, getFieldState, formState } = useFormContext<ConfigurationValues>();

@@ -1,17 +1,19 @@
 import { TextInput } from '@mantine/core';
 import { SpoolProblem } from '@spool/client';
 import { queueName, settingsOfQueue, type Queue } from '@spool/contracts';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { FormProvider, useFormContext, useWatch } from 'react-hook-form';
+import { z } from 'zod';
 import { useConfigureQueue, useCreateQueue } from '../../api/queues.js';
-import { PanelForm, useSchemaForm } from '../../features/changes/form-panel.js';
+import { PanelForm } from '../../features/changes/form-panel.js';
+import { issuesOfProblem, useSchemaForm } from '../../features/changes/schema-form.js';
 import { showSuccess } from '../../features/changes/toasts.js';
 import { describeError } from '../../features/reads/query-result.js';
 import { Forecast } from '../../features/task-actions/forecast.js';
 import { afterSave } from '../../ui/forms/unsaved-edits.js';
 import { keepUnshown } from '../../ui/forms/unshown-settings.js';
 import { SidePanel } from '../../ui/page/page.js';
-import { ConfigurationFields, type Field } from './queue-fields.js';
+import { ConfigurationFields } from './queue-fields.js';
 import {
   configurationForm,
   defaultValues,
@@ -23,14 +25,6 @@ export const describeRefusal = (error: Error): string =>
   error instanceof SpoolProblem && error.code === 'precondition_failed'
     ? 'The queue was changed by someone else. Close this form and open it again to see the change.'
     : describeError(error);
-
-const fieldErrorsOf = (error: Error) =>
-  error instanceof SpoolProblem
-    ? error.errors.map(({ path, message }) => ({
-        name: path.slice(1).replaceAll('/', '.') as Field,
-        message,
-      }))
-    : [];
 
 /** The tasks that the queue would hand out under the limits of the form, once they are changed and valid. */
 const LimitsForecast = ({ queue }: { readonly queue: string }) => {
@@ -49,15 +43,13 @@ export const ConfigurePanel = ({ queue, onClose }: QueuePanelProps) => {
   const { name, version } = queue;
   const stored = settingsOfQueue(queue);
   const fields = formValuesOf(stored);
-  const { form, submit } = useSchemaForm(configurationForm, fields);
+  const { form, submit, refusals } = useSchemaForm(configurationForm, fields);
   const [openedVersion] = useState(version);
   const configure = useConfigureQueue(name, openedVersion);
   const save = submit((configuration) =>
     configure.run(keepUnshown(configuration, stored, fields), {
       onSuccess: afterSave(onClose),
       notify: () => showSuccess(`Changed ${name}`),
-      onError: (error) =>
-        fieldErrorsOf(error).forEach(({ name: field, message }) => form.setError(field, { message })),
     }),
   );
   return (
@@ -65,6 +57,7 @@ export const ConfigurePanel = ({ queue, onClose }: QueuePanelProps) => {
       <PanelForm
         submitLabel="Save"
         isBusy={configure.isPending}
+        refusals={refusals}
         error={configure.error}
         describe={describeRefusal}
         onSubmit={save}
@@ -84,41 +77,47 @@ interface CreatePanelProps {
   readonly onCreated: (name: string) => void;
 }
 
+const newQueueForm = z.object({ name: queueName }).and(configurationForm);
+
+const issuesOfNewQueue = (error: Error) =>
+  error instanceof SpoolProblem && error.code === 'precondition_failed'
+    ? [{ path: '/name', message: 'The queue exists already.' }]
+    : issuesOfProblem(error);
+
 /** Creates a queue. */
 export const CreatePanel = ({ onClose, onCreated }: CreatePanelProps) => {
-  const { form, submit } = useSchemaForm(configurationForm, defaultValues());
-  const nameField = useRef<HTMLInputElement>(null);
-  useEffect(() => nameField.current?.focus(), []);
-  const [name, setName] = useState('');
-  const [isNameTouched, setNameTouched] = useState(false);
+  const { form, field, submit, refusals } = useSchemaForm(
+    newQueueForm,
+    { name: '', ...defaultValues() },
+    issuesOfNewQueue,
+  );
+  const { setFocus } = form;
+  useEffect(() => setFocus('name'), [setFocus]);
+  const nameField = field('name');
   const create = useCreateQueue();
-  const parsedName = queueName.safeParse(name);
-  const save = submit((configuration) => {
-    setNameTouched(true);
-    if (!parsedName.success) return;
+  const save = submit(({ name, ...configuration }) =>
     create.run(
-      { name: parsedName.data, configuration },
+      { name, configuration },
       { onSuccess: afterSave(() => onCreated(name)), notify: () => showSuccess(`Created ${name}`) },
-    );
-  });
+    ),
+  );
   return (
     <SidePanel label="Create a queue" title="Create a queue" onClose={onClose}>
       <PanelForm
         submitLabel="Create queue"
         isBusy={create.isPending}
+        refusals={refusals}
         error={create.error}
         onSubmit={save}
         onClose={onClose}
       >
         <TextInput
           label="Name"
-          ref={nameField}
           autoComplete="off"
           spellCheck={false}
-          value={name}
-          onChange={(event) => setName(event.currentTarget.value)}
-          onBlur={() => setNameTouched(name !== '')}
-          error={isNameTouched && !parsedName.success ? parsedName.error.issues[0]?.message : undefined}
+          {...nameField}
+          // The field has the focus at first. Its message would move the control that is being clicked.
+          onBlur={(event) => event.currentTarget.value !== '' && void nameField.onBlur(event)}
         />
         <FormProvider {...form}>
           <ConfigurationFields />

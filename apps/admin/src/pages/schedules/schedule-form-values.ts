@@ -11,7 +11,7 @@ import { z } from 'zod';
 import type { ScheduleDraft } from '../../api/schedules.js';
 import { findPayloadIssue } from '../../features/tasks/payload-issue.js';
 import { formatExactDuration, fromDateField, isoTime, type TimeZone, toDateField } from '../../ui/format.js';
-import { duration, number, optionalDuration } from '../../ui/forms/field-values.js';
+import { duration, number, optionalDuration, timeText } from '../../ui/forms/field-values.js';
 import { keepUnshown } from '../../ui/forms/unshown-settings.js';
 
 const orNone = z.string().transform((text) => (text === '' ? undefined : text));
@@ -54,12 +54,8 @@ export const newSpec = (): SpecValues => ({
 
 /** A field has no milliseconds, and shows a repeated hour once. So a time that was not touched is sent as it was. */
 const timeField = (stored: string | null, zone: TimeZone) =>
-  z.string().transform((text, context) => {
+  timeText.transform((text) => {
     if (text === '') return null;
-    if (Number.isNaN(Date.parse(text))) {
-      context.addIssue('A year has four digits.');
-      return z.NEVER;
-    }
     const at = fromDateField(text, zone);
     return stored !== null && toDateField(stored, zone) === toDateField(at, zone) ? stored : at;
   });

@@ -2,27 +2,36 @@ import { NativeSelect, SimpleGrid, Textarea, TextInput } from '@mantine/core';
 import { SpoolProblem } from '@spool/client';
 import type { Schedule } from '@spool/contracts';
 import { memo, useEffect, useId, useMemo, useRef, useState } from 'react';
-import { FormProvider, type FieldPath } from 'react-hook-form';
+import { FormProvider } from 'react-hook-form';
 import { useQueueNames } from '../../api/queue-names.js';
 import { useSaveSchedule } from '../../api/schedules.js';
-import { PanelForm, useSchemaForm } from '../../features/changes/form-panel.js';
+import { PanelForm } from '../../features/changes/form-panel.js';
+import { issuesOfProblem, useSchemaForm } from '../../features/changes/schema-form.js';
 import { showSuccess } from '../../features/changes/toasts.js';
 import { describeError } from '../../features/reads/query-result.js';
 import { priorityChoices } from '../../features/task-actions/task-actions.js';
 import { afterSave } from '../../ui/forms/unsaved-edits.js';
 import { SidePanel } from '../../ui/page/page.js';
 import { useZone, zoneName } from '../../ui/time/time.js';
-import { newValues, scheduleForm, valuesOf, type ScheduleValues } from './schedule-form-values.js';
+import { newValues, scheduleForm, valuesOf } from './schedule-form-values.js';
 import { catchUpWords, overlapWords } from './schedule-text.js';
 import { TimesFields } from './times-fields.js';
 
-type Field = FieldPath<ScheduleValues>;
+const isCode = (error: Error, code: string): boolean => error instanceof SpoolProblem && error.code === code;
+
+const issuesOf = (error: Error, isNew: boolean) => {
+  if (isNew && isCode(error, 'precondition_failed'))
+    return [{ path: '/name', message: 'A schedule with this name already exists.' }];
+  if (isCode(error, 'queue_not_found')) return [{ path: '/queue', message: 'There is no such queue.' }];
+  return issuesOfProblem(error);
+};
 
 const useScheduleForm = (stored: Schedule | undefined) => {
   // The fields keep the zone in which they were filled.
   const [zone] = useState(useZone());
   const schema = useMemo(() => scheduleForm(stored, zone), [stored, zone]);
-  return { zone, ...useSchemaForm(schema, stored === undefined ? newValues() : valuesOf(stored, zone)) };
+  const values = stored === undefined ? newValues() : valuesOf(stored, zone);
+  return { zone, ...useSchemaForm(schema, values, (error) => issuesOf(error, stored === undefined)) };
 };
 
 type FieldsProps = Pick<ReturnType<typeof useScheduleForm>, 'field' | 'zone'>;
@@ -140,22 +149,6 @@ const CommonFields = ({
   );
 };
 
-const isCode = (error: Error, code: string): boolean => error instanceof SpoolProblem && error.code === code;
-
-/** The issues of a refusal, each at its field. An issue within a payload or a tag is that of the whole field. */
-const issuesOf = (error: Error, isNew: boolean): { readonly name: Field; readonly message: string }[] => {
-  if (isNew && isCode(error, 'precondition_failed'))
-    return [{ name: 'name', message: 'A schedule with this name already exists.' }];
-  if (isCode(error, 'queue_not_found')) return [{ name: 'queue', message: 'There is no such queue.' }];
-  return (error instanceof SpoolProblem ? error.errors : []).map(({ path, message }) => ({
-    name: path
-      .split('/')
-      .slice(1, path.startsWith('/specs/') ? 4 : 3)
-      .join('.') as Field,
-    message,
-  }));
-};
-
 const describeRefusal = (error: Error): string =>
   isCode(error, 'precondition_failed')
     ? 'The schedule was changed by someone else. Close this form and open it again to see the change.'
@@ -172,30 +165,24 @@ interface SchedulePanelProps {
 export const SchedulePanel = ({ schedule, onSaved, onClose }: SchedulePanelProps) => {
   const [stored] = useState(schedule);
   const isNew = stored === undefined;
-  const { form, field, submit, zone } = useScheduleForm(stored);
-  const { setFocus, setError } = form;
+  const { form, field, submit, refusals, zone } = useScheduleForm(stored);
+  const { setFocus } = form;
   useEffect(() => setFocus(isNew ? 'name' : 'queue'), [setFocus, isNew]);
   const saving = useSaveSchedule(stored?.version);
   const save = submit((request) =>
     saving.run(request, {
       onSuccess: afterSave(() => onSaved(request.name)),
       notify: () => showSuccess(`${isNew ? 'Created' : 'Changed'} ${request.name}`),
-      onError: (error) => {
-        for (const [index, { name, message }] of issuesOf(error, isNew).entries())
-          setError(name, { message }, { shouldFocus: index === 0 });
-      },
     }),
   );
-  const issues = saving.error === null ? [] : issuesOf(saving.error, isNew);
-  const isAtFields =
-    issues.length > 0 && issues.every(({ name }) => typeof form.getValues(name) === 'string');
   const title = isNew ? 'Create a schedule' : `Edit ${stored.name}`;
   return (
     <SidePanel label={title} title={title} onClose={onClose}>
       <PanelForm
         submitLabel={isNew ? 'Create schedule' : 'Save'}
         isBusy={saving.isPending}
-        error={isAtFields ? null : saving.error}
+        refusals={refusals}
+        error={saving.error}
         describe={describeRefusal}
         onSubmit={save}
         onClose={onClose}

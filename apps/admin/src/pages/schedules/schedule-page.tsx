@@ -1,7 +1,7 @@
 import { TextInput, type ButtonProps } from '@mantine/core';
 import { counted, limits, type Schedule, type ScheduleRun } from '@spool/contracts';
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
-import { useState } from 'react';
+import { z } from 'zod';
 import {
   useBackfill,
   useBackfillPreview,
@@ -14,20 +14,24 @@ import {
 } from '../../api/schedules.js';
 import { useMissingPermission } from '../../api/session.js';
 import { QueueLink, taskColumn, TaskLink, ThreadLink } from '../../features/addresses/links.js';
+import { FormFailure } from '../../features/changes/form-failure.js';
 import { PauseButton } from '../../features/changes/pause-button.js';
+import { useSchemaForm } from '../../features/changes/schema-form.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { BelowProblems } from '../../features/problems/subject-problems.js';
-import { describeError, QueryResult } from '../../features/reads/query-result.js';
+import { inConsoleWords } from '../../features/reads/console-words.js';
+import { QueryResult } from '../../features/reads/query-result.js';
 import { StatusBadge } from '../../features/tasks/task-status.js';
 import { ActionMenu } from '../../ui/buttons/action-menu.js';
 import { ActionButton, ConfirmedAction, DialogAction, DialogForm } from '../../ui/buttons/buttons.js';
-import { formatExactDuration, formatTime, fromDateField } from '../../ui/format.js';
+import { formatExactDuration, formatTime } from '../../ui/format.js';
+import { timeText } from '../../ui/forms/field-values.js';
 import { Facts, Page, PageActions, Section } from '../../ui/page/page.js';
 import { timeColumn, type Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
 import { JsonView } from '../../ui/text/json-view.js';
 import { Dash, IsolatedText, UntrustedText } from '../../ui/text/text.js';
-import { AbsoluteTime, RelativeTime, useZone, zoneName } from '../../ui/time/time.js';
+import { AbsoluteTime, RelativeTime, timeOfField, useZone, zoneName } from '../../ui/time/time.js';
 import { SchedulePanel } from './schedule-form.js';
 import { catchUpWords, describeSpec, overlapWords, zoneOf } from './schedule-text.js';
 import '../../features/changes/form-panel.css';
@@ -74,55 +78,38 @@ const BackfillPlan = ({ runs }: { readonly runs: readonly ScheduleRun[] }) => (
   </>
 );
 
+const rangeTime = timeText.min(1, 'Enter a date and a time.').transform(timeOfField);
+const rangeForm = z.object({ from: rangeTime, to: rangeTime });
+
+const describeBackfill = (name: string, enqueued: number, times: number): string => {
+  if (enqueued > 0) return `Backfilled ${counted(enqueued, 'run')} of ${name}`;
+  return `Nothing was backfilled: ${times === 0 ? `${name} has no time in this period` : 'each time already has a task'}`;
+};
+
 const BackfillForm = ({ schedule: { name }, onClose }: ScheduleProps & { readonly onClose: () => void }) => {
-  const [from, setFrom] = useState('');
-  const [to, setTo] = useState('');
+  const { field, submit, refusals } = useSchemaForm(rangeForm, { from: '', to: '' });
   const preview = useBackfillPreview(name);
   const backfill = useBackfill(name);
-  const zone = useZone();
+  const zone = zoneName(useZone());
   const planned = preview.data?.runs;
-  const change = (set: (text: string) => void) => (event: { currentTarget: { value: string } }) => {
-    set(event.currentTarget.value);
-    preview.reset();
-  };
-  const submit = () => {
-    const range = { from: fromDateField(from, zone), to: fromDateField(to, zone) };
+  const send = submit((range) => {
     if (planned === undefined) return preview.run(range);
     backfill.run(range, {
       onSuccess: onClose,
-      notify: ({ runs }) => showSuccess(`Backfilled ${counted(runs.length, 'run')} of ${name}`),
+      notify: ({ runs, enqueued = 0 }) => showSuccess(describeBackfill(name, enqueued, runs.length)),
       notifyFailure: (error) => showFailure(`${name} was not backfilled`, error),
     });
-  };
+  });
+  const time = { type: 'datetime-local', step: 1, onInput: () => preview.reset() };
   return (
     <DialogForm
       submitLabel={planned === undefined ? 'Show times' : 'Enqueue'}
       isBusy={preview.isPending || backfill.isPending}
-      onSubmit={submit}
+      onSubmit={send}
     >
-      <TextInput
-        label="From"
-        description={zoneName(zone)}
-        type="datetime-local"
-        step={1}
-        required
-        value={from}
-        onChange={change(setFrom)}
-      />
-      <TextInput
-        label="To"
-        description={`${zoneName(zone)}; not included`}
-        type="datetime-local"
-        step={1}
-        required
-        value={to}
-        onChange={change(setTo)}
-      />
-      {preview.error !== null && (
-        <p className="form-failure" role="alert">
-          {describeError(preview.error)}
-        </p>
-      )}
+      <TextInput label="From" description={zone} {...time} {...field('from')} />
+      <TextInput label="To" description={`${zone}; not included`} {...time} {...field('to')} />
+      <FormFailure refusals={refusals} error={preview.error} />
       {planned !== undefined && <BackfillPlan runs={planned} />}
     </DialogForm>
   );
@@ -287,7 +274,7 @@ const Configuration = ({ schedule }: ScheduleProps) => {
           From: schedule.startAt !== null && <AbsoluteTime at={schedule.startAt} />,
           To: schedule.endAt !== null && <AbsoluteTime at={schedule.endAt} />,
           Changed: <RelativeTime at={schedule.updatedAt} />,
-          Warnings: schedule.warnings?.map((warning) => <p key={warning}>{warning}</p>),
+          Warnings: schedule.warnings?.map((warning) => <p key={warning}>{inConsoleWords(warning)}</p>),
         }}
       />
     </Section>

@@ -6,6 +6,7 @@ import { useId, useMemo } from 'react';
 import { useFieldArray, useFormContext, useWatch, type FieldPath } from 'react-hook-form';
 import { z } from 'zod';
 import { useTimesPreview } from '../../api/schedules.js';
+import { describeAtField, inConsoleWords } from '../../features/reads/console-words.js';
 import { describeError } from '../../features/reads/query-result.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import { useZone, zoneName } from '../../ui/time/time.js';
@@ -38,7 +39,7 @@ const useTypedTimes = (stored: Schedule | undefined) => {
       error === null || issues.some(({ path }) => path.startsWith('/specs/')) ? null : describeError(error),
     issueAt: (name: string): string | undefined =>
       typed === settled
-        ? issues.find(({ path }) => path === `/${name.replaceAll('.', '/')}`)?.message
+        ? issues.filter(({ path }) => path === `/${name.replaceAll('.', '/')}`).map(describeAtField)[0]
         : undefined,
   };
 };
@@ -59,7 +60,7 @@ const NextTimes = ({ request, preview, failure }: TypedTimes) => {
       </p>
       {preview.warnings?.map((warning) => (
         <p key={warning} className="form-note">
-          {warning}
+          {inConsoleWords(warning)}
         </p>
       ))}
       {preview.items.length === 0 && <p className="form-note">The schedule has no future runs.</p>}

@@ -1,16 +1,18 @@
-import { Checkbox, NativeSelect, TextInput } from '@mantine/core';
+import { Checkbox, Input, NativeSelect, TextInput } from '@mantine/core';
 import { newApiKey, permission, type ApiKey, type CreatedApiKey, type Permission } from '@spool/contracts';
 import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { useApiKeys, useCreateKey, useRevokeKey, useRotateKey } from '../../api/access.js';
-import { useMissingPermission } from '../../api/session.js';
-import { CreateSecretPanel, SecretDialog, useSchemaForm } from '../../features/changes/form-panel.js';
+import { CreateSecretPanel, SecretDialog } from '../../features/changes/form-panel.js';
+import { useSchemaForm } from '../../features/changes/schema-form.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { queuePatternsText, QueuesField } from '../../features/queues/queues-field.js';
 import { LiveTable } from '../../features/reads/live-table.js';
+import { useMissingAdministration } from '../../features/sign-in/administrator.js';
 import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
 import { dayMs, hourMs } from '../../ui/format.js';
+import { timeText } from '../../ui/forms/field-values.js';
 import { Section } from '../../ui/page/page.js';
 import {
   actionsColumn,
@@ -20,16 +22,26 @@ import {
   type Column,
 } from '../../ui/tables/columns.js';
 import { Name } from '../../ui/text/name.js';
-import { RelativeTime, timeOfField, useZone, zoneName } from '../../ui/time/time.js';
+import { serverNowMs } from '../../ui/time/clock.js';
+import { RelativeTime, timeOfField, useNow, useZone, zoneName } from '../../ui/time/time.js';
 import { type SettingsPartProps } from './operator-settings.js';
+
+const expiry = timeText
+  .transform((text) => (text === '' ? undefined : timeOfField(text)))
+  .refine(
+    (at) => at === undefined || Date.parse(at) > serverNowMs(),
+    'This time has passed, so the key would never work.',
+  );
 
 /** A new API key as texts of a form. They are parsed and then validated by the schema of the contract. */
 const keyForm = z
-  .object({ name: z.string(), scopes: z.array(z.string()), queues: queuePatternsText, expiresAt: z.string() })
-  .transform(({ expiresAt, ...key }): unknown => ({
-    ...key,
-    ...(expiresAt === '' ? {} : { expiresAt: timeOfField(expiresAt) }),
-  }))
+  .object({
+    name: z.string(),
+    scopes: z.array(z.string()).min(1, 'Select at least one.'),
+    queues: queuePatternsText,
+    expiresAt: expiry,
+  })
+  .transform((key): unknown => key)
   .pipe(
     newApiKey.transform(({ expiresAt, ...key }) => ({
       ...key,
@@ -64,13 +76,14 @@ const SharedThreadsNote = ({ queues }: { readonly queues: string }) =>
 const CreateKeyPanel = ({ onClose }: { readonly onClose: () => void }) => {
   const [created, setCreated] = useState<CreatedApiKey | null>(null);
   const { reload } = useApiKeys();
-  const { form, field, submit } = useSchemaForm(keyForm, defaultValues);
+  const { form, field, submit, refusals } = useSchemaForm(keyForm, defaultValues);
   const create = useCreateKey();
   return (
     <CreateSecretPanel
       title="Create an API key"
       submitLabel="Create key"
       isBusy={create.isPending}
+      refusals={refusals}
       error={create.error}
       created={created && { title: `The key of ${created.name}`, label: 'API key', secret: created.key }}
       onSubmit={submit((key) => create.run(key, { onSuccess: setCreated }))}
@@ -85,12 +98,11 @@ const CreateKeyPanel = ({ onClose }: { readonly onClose: () => void }) => {
       />
       <fieldset className="form-part">
         <legend>Permissions</legend>
-        <div className="choices">
+        <Input.Wrapper className="choices" error={form.formState.errors.scopes?.message}>
           {permission.options.map((scope) => (
             <Checkbox key={scope} label={scopeLabels[scope]} value={scope} {...form.register('scopes')} />
           ))}
-        </div>
-        {form.formState.errors.scopes !== undefined && <p className="form-failure">Select at least one.</p>}
+        </Input.Wrapper>
       </fieldset>
       <QueuesField field={field('queues')} />
       <SharedThreadsNote queues={useWatch({ control: form.control, name: 'queues' })} />
@@ -136,8 +148,21 @@ const overlaps = [
   { value: '0', label: 'not at all' },
 ];
 
+const useHasExpired = ({ expiresAt }: ApiKey): boolean => {
+  const nowMs = useNow();
+  return expiresAt !== null && Date.parse(expiresAt) <= nowMs;
+};
+
+const KeyName = ({ apiKey }: { readonly apiKey: ApiKey }) => (
+  <span className="key-name">
+    <Name text={apiKey.name} isPlain />
+    {useHasExpired(apiKey) && <span className="key-expired">expired</span>}
+  </span>
+);
+
 /** Replaces the secret of a key. The old secret stays valid for the selected time. */
-const RotateAction = ({ apiKey: { id, name } }: { readonly apiKey: ApiKey }) => {
+const RotateAction = ({ apiKey }: { readonly apiKey: ApiKey }) => {
+  const { id, name } = apiKey;
   const [overlap, setOverlap] = useState(String(dayMs));
   const [rotated, setRotated] = useState<CreatedApiKey | null>(null);
   const { run, isPending } = useRotateKey(id);
@@ -148,6 +173,9 @@ const RotateAction = ({ apiKey: { id, name } }: { readonly apiKey: ApiKey }) => 
         name={`Rotate ${name}`}
         variant="subtle"
         size="compact-xs"
+        disabledReason={
+          useHasExpired(apiKey) ? 'This key has expired, so a new secret would not work.' : null
+        }
         title={`Rotate the key of ${name}?`}
         confirmLabel="Rotate key"
         isBusy={isPending}
@@ -182,7 +210,7 @@ const RotateAction = ({ apiKey: { id, name } }: { readonly apiKey: ApiKey }) => 
 const columns: readonly Column<ApiKey>[] = [
   nameColumn('Name', ({ name }) => name, {
     hasOwnLineOnPhone: true,
-    cell: ({ name }) => <Name text={name} isPlain />,
+    cell: (apiKey) => <KeyName apiKey={apiKey} />,
   }),
   { name: 'Id', width: 112, cell: ({ id }) => <span className="untrusted">{id}</span> },
   {
@@ -217,7 +245,7 @@ export const KeySettings = ({ onSearch }: SettingsPartProps) => (
     aside={
       <ActionButton
         label="Create an API key"
-        disabledReason={useMissingPermission('admin')}
+        disabledReason={useMissingAdministration()}
         onClick={() => onSearch({ create: 'yes' })}
       />
     }

@@ -8,6 +8,7 @@ import {
   type OperatorSource,
   type Role,
 } from '@spool/contracts';
+import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { z } from 'zod';
 import {
@@ -18,18 +19,15 @@ import {
   useOperator,
   useOperators,
 } from '../../api/access.js';
-import { useMissingPermission } from '../../api/session.js';
+import { useSession } from '../../api/session.js';
 import type { SettingsSearch } from '../../features/addresses/search.js';
-import {
-  CreateSecretPanel,
-  PanelForm,
-  SecretDialog,
-  useSchemaForm,
-} from '../../features/changes/form-panel.js';
+import { CreateSecretPanel, PanelForm, SecretDialog } from '../../features/changes/form-panel.js';
+import { useSchemaForm } from '../../features/changes/schema-form.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { queuePatternsText, type FieldProps, QueuesField } from '../../features/queues/queues-field.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { QueryResult } from '../../features/reads/query-result.js';
+import { useMissingAdministration } from '../../features/sign-in/administrator.js';
 import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
 import { afterSave } from '../../ui/forms/unsaved-edits.js';
 import { Facts, PageActions, Section, SidePanel } from '../../ui/page/page.js';
@@ -81,18 +79,24 @@ interface OperatorProps {
 const isAdministrator = ({ role, enabled, queues }: Operator): boolean =>
   role === 'admin' && enabled && queues.includes('*');
 
-/** Why an operator may not be disabled or deleted; null when it may. The server checks again. */
-const useLastAdministratorReason = (operator: Operator): string | null => {
+const useIsOwn = (operator: Operator | undefined): boolean => {
+  const session = useSession().data;
+  return operator !== undefined && session?.username === operator.username;
+};
+
+/** Why an operator may not be disabled or deleted; null when it may. The server checks for the last administrator again. */
+const useLockOutReason = (operator: Operator): string | null => {
   const { rows, hasMore } = useOperators();
-  return !hasMore && isAdministrator(operator) && rows.filter(isAdministrator).length === 1
-    ? 'This is the last administrator of every queue: create another one first.'
-    : null;
+  const isOwn = useIsOwn(operator);
+  if (!hasMore && isAdministrator(operator) && rows.filter(isAdministrator).length === 1)
+    return 'This is the last administrator of every queue: create another one first.';
+  return isOwn ? 'This would lock you out: ask another administrator.' : null;
 };
 
 const EnableAction = ({ operator }: OperatorProps) => {
   const { id, username, enabled } = operator;
   const { run, isPending } = useChangeOperator(id);
-  const reason = useLastAdministratorReason(operator);
+  const reason = useLockOutReason(operator);
   return (
     <ActionButton
       label={enabled ? 'Disable' : 'Enable'}
@@ -171,6 +175,17 @@ const ResetPasswordAction = ({ operator: { id, username, source } }: OperatorPro
   );
 };
 
+/** A reset ends every session, so an operator would be signed out before reading their own new password. */
+const ChangePasswordAction = () => {
+  const navigate = useNavigate();
+  return (
+    <ActionButton
+      label="Change password"
+      onClick={() => void navigate({ to: '/settings', search: { part: 'account' } })}
+    />
+  );
+};
+
 const DeleteAction = ({ operator, onDeleted }: OperatorProps & { readonly onDeleted: () => void }) => {
   const { id, username, source } = operator;
   const { run, isPending } = useDeleteOperator(id);
@@ -178,7 +193,7 @@ const DeleteAction = ({ operator, onDeleted }: OperatorProps & { readonly onDele
     <ConfirmedAction
       label="Delete"
       isDestructive
-      disabledReason={useLastAdministratorReason(operator)}
+      disabledReason={useLockOutReason(operator)}
       title={`Delete ${username}?`}
       confirmLabel="Delete operator"
       isBusy={isPending}
@@ -214,7 +229,7 @@ const OperatorFacts = ({ operator }: OperatorProps) => (
 
 const RightsForm = ({ operator, onClose }: OperatorProps & { readonly onClose: () => void }) => {
   const isLocal = operator.source === 'local';
-  const { field, submit } = useSchemaForm(rightsForm, {
+  const { field, submit, refusals } = useSchemaForm(rightsForm, {
     role: operator.role,
     queues: operator.queues.join(', '),
   });
@@ -230,6 +245,7 @@ const RightsForm = ({ operator, onClose }: OperatorProps & { readonly onClose: (
       label="Rights"
       submitLabel="Save"
       isBusy={isPending}
+      refusals={refusals}
       error={error}
       onSubmit={save}
       onClose={onClose}
@@ -248,6 +264,7 @@ const RightsForm = ({ operator, onClose }: OperatorProps & { readonly onClose: (
 
 const OperatorPanel = ({ id, onClose }: { readonly id: string; readonly onClose: () => void }) => {
   const query = useOperator(id);
+  const isOwn = useIsOwn(query.data);
   return (
     <SidePanel
       label={`Operator ${id}`}
@@ -260,12 +277,23 @@ const OperatorPanel = ({ id, onClose }: { readonly id: string; readonly onClose:
             <div className="panel-actions">
               <PageActions>
                 <EnableAction operator={operator} />
-                <ResetPasswordAction operator={operator} />
+                {isOwn && operator.source === 'local' ? (
+                  <ChangePasswordAction />
+                ) : (
+                  <ResetPasswordAction operator={operator} />
+                )}
                 <DeleteAction operator={operator} onDeleted={onClose} />
               </PageActions>
             </div>
             <OperatorFacts operator={operator} />
-            <RightsForm operator={operator} onClose={onClose} />
+            {isOwn ? (
+              <p className="section-text">
+                This is your own account. Ask another administrator to change your rights, because you could
+                not take them back.
+              </p>
+            ) : (
+              <RightsForm operator={operator} onClose={onClose} />
+            )}
           </>
         )}
       </QueryResult>
@@ -280,7 +308,7 @@ const defaultValues: z.input<typeof operatorForm> = { username: '', role: 'viewe
 const CreateOperatorPanel = ({ onClose }: { readonly onClose: () => void }) => {
   const [created, setCreated] = useState<CreatedOperator | null>(null);
   const { reload } = useOperators();
-  const { field, submit } = useSchemaForm(operatorForm, defaultValues);
+  const { field, submit, refusals } = useSchemaForm(operatorForm, defaultValues);
   const create = useCreateOperator();
   const password =
     created?.password === undefined
@@ -291,6 +319,7 @@ const CreateOperatorPanel = ({ onClose }: { readonly onClose: () => void }) => {
       title="Create an operator"
       submitLabel="Create operator"
       isBusy={create.isPending}
+      refusals={refusals}
       error={create.error}
       created={password}
       onSubmit={submit((operator) => create.run(operator, { onSuccess: setCreated }))}
@@ -341,7 +370,7 @@ export const OperatorSettings = ({ search, onSearch }: SettingsPartProps) => (
     aside={
       <ActionButton
         label="Create an operator"
-        disabledReason={useMissingPermission('admin')}
+        disabledReason={useMissingAdministration()}
         onClick={() => onSearch({ create: 'yes' })}
       />
     }

@@ -1,15 +1,16 @@
 import { Button, PasswordInput, Tabs } from '@mantine/core';
-import { SpoolProblem } from '@spool/client';
 import { passwordChange, type OwnSession } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { z } from 'zod';
 import { useChangePassword, useEndSession, useOwnSessions, useSession } from '../../api/session.js';
 import type { SettingsPart, SettingsSearch } from '../../features/addresses/search.js';
-import { useSchemaForm } from '../../features/changes/form-panel.js';
+import { FormFailure } from '../../features/changes/form-failure.js';
+import { issuesOfProblem, useSchemaForm } from '../../features/changes/schema-form.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { LiveTable } from '../../features/reads/live-table.js';
-import { describeError, QueryResult } from '../../features/reads/query-result.js';
+import { QueryResult } from '../../features/reads/query-result.js';
+import { useMissingAdministration } from '../../features/sign-in/administrator.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
 import { Facts, Page, Section } from '../../ui/page/page.js';
 import { actionsColumn, timeColumn, type Column } from '../../ui/tables/columns.js';
@@ -26,29 +27,27 @@ import './settings.css';
 
 /** The new password is entered twice. */
 const passwordForm = z
-  .object({ currentPassword: z.string(), newPassword: z.string(), again: z.string() })
-  .refine(({ newPassword, again }) => newPassword === again, {
-    path: ['again'],
+  .object({ currentPassword: z.string(), newPassword: z.string(), repeatedPassword: z.string() })
+  .refine(({ newPassword, repeatedPassword }) => newPassword === repeatedPassword, {
+    path: ['repeatedPassword'],
     message: 'The passwords differ.',
   })
   .transform(({ currentPassword, newPassword }) => ({ currentPassword, newPassword }))
   .pipe(passwordChange);
 
-const emptyForm = { currentPassword: '', newPassword: '', again: '' };
+const emptyForm = { currentPassword: '', newPassword: '', repeatedPassword: '' };
 
-const isWrongPassword = (error: Error): boolean =>
-  error instanceof SpoolProblem && error.errors.some(({ path }) => path === '/currentPassword');
+const issuesOf = (error: Error) =>
+  issuesOfProblem(error).map((issue) =>
+    issue.path === '/currentPassword' ? { ...issue, message: 'This is not your current password.' } : issue,
+  );
 
 const ChangePassword = () => {
-  const { form, field, submit } = useSchemaForm(passwordForm, emptyForm);
+  const { form, field, submit, refusals } = useSchemaForm(passwordForm, emptyForm, issuesOf);
   const { run, isPending, error } = useChangePassword();
   const save = submit((change) =>
     run(change, {
       onSuccess: () => form.reset(emptyForm),
-      onError: (failure) => {
-        if (isWrongPassword(failure))
-          form.setError('currentPassword', { message: 'This is not your current password.' });
-      },
       notify: () => showSuccess('Your password is changed; your other sessions have ended'),
     }),
   );
@@ -70,13 +69,9 @@ const ChangePassword = () => {
         label="New password again"
         visibilityToggleButtonProps={{ 'aria-label': 'Toggle the repeated password' }}
         autoComplete="new-password"
-        {...field('again')}
+        {...field('repeatedPassword')}
       />
-      {error !== null && !isWrongPassword(error) && (
-        <p className="form-failure" role="alert">
-          {describeError(error)}
-        </p>
-      )}
+      <FormFailure refusals={refusals} error={error} />
       <Button type="submit" variant="default" size="xs" loading={isPending}>
         Change password
       </Button>
@@ -189,6 +184,8 @@ export const SettingsPage = () => {
   const { part = 'account' } = search;
   const onSearch = (next: SettingsSearch) => void navigate({ search: { part, ...next } });
   const { Panel } = tabs[part];
+  const mayAdminister = useMissingAdministration() === null;
+  const offered = names.filter((name) => mayAdminister || name === 'account' || name === part);
   return (
     <Page title="Settings" panel={Panel !== undefined && <Panel search={search} onSearch={onSearch} />}>
       <Tabs
@@ -200,13 +197,13 @@ export const SettingsPage = () => {
         }}
       >
         <Tabs.List>
-          {names.map((name) => (
+          {offered.map((name) => (
             <Tabs.Tab key={name} value={name}>
               {tabs[name].label}
             </Tabs.Tab>
           ))}
         </Tabs.List>
-        {names.map((name) => {
+        {offered.map((name) => {
           const { Body } = tabs[name];
           return (
             <Tabs.Panel key={name} value={name}>

@@ -19,6 +19,9 @@ export const number = z.string().transform((text, context) => {
   return z.NEVER;
 });
 
+/** The text of a date field. The browser takes a year of up to six digits. */
+export const timeText = z.string().refine((text) => /^(?:\d{4}-|$)/.test(text), 'A year has four digits.');
+
 /** A field that may be empty. */
 const optionalText = z.string().transform((text) => (text.trim() === '' ? undefined : text));
 

@@ -14,17 +14,18 @@ export interface FilterProps {
   readonly onChange: (value: string | undefined) => void;
 }
 
-/** A text filter. It is applied when the typing pauses, and before a button acts on the filter. */
+/** A text filter. It is trimmed, and applied when the typing pauses, and before a button acts on the filter. */
 export const TextFilter = ({ label, value = '', onChange }: FilterProps) => {
   const [draft, setDraft] = useState(value);
   const [seen, setSeen] = useState(value);
-  const commit = useDebouncedCallback((text: string) => {
+  const commit = useDebouncedCallback((typed: string) => {
+    const text = typed.trim();
     setSeen(text);
     onChange(text === '' ? undefined : text);
   }, debounceMs);
   if (value !== seen) {
     setSeen(value);
-    setDraft(value);
+    if (draft.trim() !== value) setDraft(value);
   }
   return (
     <TextInput

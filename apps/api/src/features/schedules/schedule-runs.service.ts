@@ -1,5 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { type BackfillRequest, limits, type Page, type ScheduleRun, type TaskState } from '@spool/contracts';
+import {
+  type BackfillRequest,
+  type BackfillResponse,
+  limits,
+  type Page,
+  type ScheduleRun,
+  type TaskState,
+} from '@spool/contracts';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -66,7 +73,7 @@ export class ScheduleRunsService {
    * Enqueues a task for each past due time in the range that has no task yet. With `dryRun`, only lists the runs.
    * Throws `schedule_not_found`, or `validation_failed` if the range ends in the future or has too many due times.
    */
-  backfill(name: string, request: BackfillRequest, audit: AuditContext): Promise<{ runs: ScheduleRun[] }> {
+  backfill(name: string, request: BackfillRequest, audit: AuditContext): Promise<BackfillResponse> {
     return this.transactions.run(purpose, async (transaction) => {
       const { sql } = transaction;
       const { record, queue } = await lockVisible(sql, name, audit.caller);
@@ -87,7 +94,10 @@ export class ScheduleRunsService {
           after: { from: isoTime(from), to: isoTime(to), runs: fresh.length },
         });
       const runs = [...kept, ...fresh].sort((left, right) => left.dueAtMs - right.dueAtMs);
-      return { runs: runs.map((run) => toRunResponse(run, states)) };
+      return {
+        runs: runs.map((run) => toRunResponse(run, states)),
+        ...(!request.dryRun && { enqueued: fresh.length }),
+      };
     });
   }
 }

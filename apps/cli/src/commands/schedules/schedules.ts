@@ -138,7 +138,8 @@ const backfill = async (context: CommandContext, name: string, options: Backfill
     return output.note(`${count} would be enqueued.`);
   }
   await output.confirm(`Enqueue ${count} of ${name}?`, options);
-  await output.result(await call(false), `${count} enqueued.`);
+  const made = await call(false);
+  await output.result(made, `${counted(made.enqueued ?? 0, 'task')} enqueued.`);
 };
 
 const addControlCommands = (schedules: Command): void => {
