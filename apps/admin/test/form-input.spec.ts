@@ -205,6 +205,25 @@ describe('The settings', () => {
     await expectCount(rowsOf(page, 'API keys').getByText('expired', { exact: true }), 1);
   });
 
+  it('keep a new secret through the Back button', async () => {
+    const page = await stage.open('/settings?part=keys');
+    await press(page, 'Create an API key');
+    await field(page, 'Name').fill('kept');
+    await press(page, 'Create key');
+    const secret = page.getByRole('region', { name: 'API key', exact: true });
+    await expectShown(secret);
+
+    await page.evaluate('history.back()');
+    await page
+      .getByRole('dialog', { name: /^Discard/ })
+      .getByRole('button', { name: /^Keep/ })
+      .click();
+
+    await expectShown(secret);
+    await press(page, 'Done');
+    await expectGone(page.getByRole('dialog'));
+  });
+
   it('let no administrator lock themselves out', async () => {
     const own = await signInNew(stage.spool, { role: 'admin' });
     const page = await stage.open(`/settings?part=operators&open=${own.operator.id}`, own);

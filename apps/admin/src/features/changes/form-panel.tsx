@@ -1,7 +1,9 @@
 import { Button, Group, Modal } from '@mantine/core';
 import { useState, type FormEventHandler, type KeyboardEvent, type ReactNode } from 'react';
+import { sessionEnd } from '../../api/session.js';
 import { CopyText } from '../../ui/buttons/buttons.js';
-import { guardPageForm } from '../../ui/forms/unsaved-edits.js';
+import { guardPageForm, guardSecret, pendingAnswer, releaseEdits } from '../../ui/forms/unsaved-edits.js';
+import { useObservable } from '../../ui/observable.js';
 import { SidePanel } from '../../ui/page/page.js';
 import { UntrustedBlock, visibleNode } from '../../ui/text/text.js';
 import { FormFailure, type FormFailureProps } from './form-failure.js';
@@ -80,22 +82,38 @@ interface Secret {
   readonly secret: string;
 }
 
-/** Shows a secret, once. */
+/** Shows a secret, once. Neither a navigation nor the end of the session takes it away unasked. */
 export const SecretDialog = ({
   title,
   label,
   secret,
   onClose,
-}: Secret & { readonly onClose: () => void }) => (
-  <Modal opened onClose={onClose} title={visibleNode(title)} closeOnClickOutside={false}>
-    <p className="dialog-text">Copy it now: it is not stored and cannot be shown again.</p>
-    <UntrustedBlock label={label} text={secret} />
-    <Group justify="flex-end" gap="xs" mt="md">
-      <CopyText text={secret} label={`Copy ${label}`} />
-      <Button onClick={onClose}>Done</Button>
-    </Group>
-  </Modal>
-);
+}: Secret & { readonly onClose: () => void }) => {
+  const isLocked = useObservable(sessionEnd) === 'locked';
+  const isAsking = useObservable(pendingAnswer) !== null;
+  const close = (): void => {
+    releaseEdits('secret');
+    onClose();
+  };
+  return (
+    <Modal
+      opened
+      onClose={close}
+      title={visibleNode(title)}
+      closeOnClickOutside={false}
+      closeOnEscape={!isLocked && !isAsking}
+    >
+      <p className="dialog-text" ref={guardSecret}>
+        Copy it now: it is not stored and cannot be shown again.
+      </p>
+      <UntrustedBlock label={label} text={secret} />
+      <Group justify="flex-end" gap="xs" mt="md">
+        <CopyText text={secret} label={`Copy ${label}`} />
+        <Button onClick={close}>Done</Button>
+      </Group>
+    </Modal>
+  );
+};
 
 interface CreateSecretPanelProps extends PanelFormProps {
   readonly title: string;

@@ -32,6 +32,11 @@ const fieldAt = (values: unknown, [name, ...rest]: readonly string[]): readonly 
   return inner && [name, ...inner];
 };
 
+const isLeftForButton = (event: object): boolean =>
+  'relatedTarget' in event &&
+  event.relatedTarget instanceof Element &&
+  event.relatedTarget.matches('button:hover');
+
 /** The first issue of each field. `root` takes those that have no field. */
 const errorsOf = (issues: readonly Issue[], values: unknown) =>
   Object.fromEntries(
@@ -94,10 +99,17 @@ export const useSchemaForm = <Input extends FieldValues, Output>(
     form,
     refusals,
     /** The properties of the input of a field. */
-    field: (name: FieldPath<Input>) => ({
-      ...form.register(name),
-      error: form.getFieldState(name, form.formState).error?.message,
-    }),
+    field: (name: FieldPath<Input>) => {
+      const input = form.register(name);
+      return {
+        ...input,
+        // A new message would move the button that is being clicked, which would then miss the click.
+        onBlur: async (event: Parameters<typeof input.onBlur>[0]) => {
+          if (!isLeftForButton(event)) await input.onBlur(event);
+        },
+        error: form.getFieldState(name, form.formState).error?.message,
+      };
+    },
     /** The handler of the form's submit event. */
     submit: (onValues: (values: Output) => void) => (event: FormEvent) => void send(onValues, event),
   };

@@ -1,7 +1,10 @@
 import { observable } from '../observable.js';
 
-/** Where a form is. A dialog can lie over a page with a form, and closes without that form. */
-export type FormPlace = 'dialog' | 'page';
+/**
+ * Where a form is. A dialog can lie over a page with a form, and closes without that form. A secret that is shown
+ * once is guarded like a form with edits.
+ */
+export type FormPlace = 'dialog' | 'page' | 'secret';
 
 interface OpenForm {
   readonly place: FormPlace;
@@ -21,7 +24,7 @@ const valuesOf = (form: HTMLElement): string =>
 
 const guardIn = (place: FormPlace) => (element: HTMLElement | null) => {
   if (element === null) return undefined;
-  const form = { place, element, savedValues: valuesOf(element) };
+  const form = { place, element, savedValues: place === 'secret' ? '' : valuesOf(element) };
   openForms.set([...openForms.get(), form]);
   return () => openForms.set(openForms.get().filter((other) => other !== form));
 };
@@ -29,6 +32,7 @@ const guardIn = (place: FormPlace) => (element: HTMLElement | null) => {
 /** The `ref` of a form whose edits are not lost without a question. */
 export const guardDialogForm = guardIn('dialog');
 export const guardPageForm = guardIn('page');
+export const guardSecret = guardIn('secret');
 
 const formsIn = (place: FormPlace | undefined): readonly OpenForm[] =>
   openForms.get().filter((form) => place === undefined || form.place === place);
