@@ -501,6 +501,23 @@ export const operationDetail = z.object({
     .array(operationGroup)
     .optional()
     .describe('The error groups of a restart with `canaryPerGroup`, largest first.'),
+  canaryRestarts: z
+    .array(
+      operation.pick({
+        id: true,
+        state: true,
+        total: true,
+        done: true,
+        failed: true,
+        undone: true,
+        verified: true,
+        undo: true,
+      }),
+    )
+    .optional()
+    .describe(
+      'The operations in which `deadFirst` has restarted dead canary tasks. An undo of this operation also undoes them.',
+    ),
 });
 export type OperationDetail = z.infer<typeof operationDetail>;
 

@@ -161,7 +161,7 @@ const describeCanary = (operation: Operation): string => {
 export const awaitsDecision = ({ groups }: Pick<OperationDetail, 'groups'>): boolean =>
   groups?.every(({ state, pending, blocked }) => state === 'stopped' || pending === blocked) === true;
 
-type DescribedOperation = Operation & Pick<OperationDetail, 'groups'>;
+type DescribedOperation = Operation & Pick<OperationDetail, 'groups' | 'canaryRestarts'>;
 
 const describePaused = (operation: DescribedOperation): string => {
   if (awaitsDecision(operation)) return describeProgress(operation);
@@ -198,12 +198,31 @@ const describeUndo = ({ action, undo, undone, done }: Operation): string => {
   return `Undone for ${count}${done === 0 ? '' : `; ${formatCount(done)} had changed since`}.`;
 };
 
-const describeUndoneRestart = ({ undo, undone, done, verified: { waiting } }: Operation): string => {
-  if (undo === 'running')
-    return `Tasks that have not started become dead tasks again: ${formatCount(undone)} so far.`;
-  const kept = done === 0 ? '' : `; ${formatCount(done)} had already started and are unchanged`;
+/** The counts of a restart together with those of the operations that have restarted its dead canary tasks. */
+export const undoCountsOf = (operation: DescribedOperation) => {
+  const { canaryRestarts = [] } = operation;
+  const sumOf = (countOf: (part: Pick<Operation, 'undone' | 'verified'>) => number): number =>
+    canaryRestarts.reduce((sum, part) => sum + countOf(part), countOf(operation));
+  const undone = sumOf((part) => part.undone);
+  const removed = sumOf(({ verified }) => verified.deleted);
+  return {
+    isRunning: [operation, ...canaryRestarts].some(({ undo }) => undo === 'running'),
+    undone,
+    removed,
+    started: Math.max(0, operation.done + operation.undone - undone - removed),
+    waiting: sumOf(({ verified }) => verified.waiting),
+    hasPendingCanaries: canaryRestarts.some(({ state }) => state === 'running' || state === 'paused'),
+  };
+};
+
+/** Says what the undo of a restart has done. */
+const describeUndoneRestart = (operation: DescribedOperation): string => {
+  const { isRunning, undone, removed, started, waiting } = undoCountsOf(operation);
+  if (isRunning) return `Tasks that have not started become dead tasks again: ${formatCount(undone)} so far.`;
+  const gone = removed === 0 ? '' : `; ${formatCount(removed)} had been cancelled or deleted`;
+  const kept = started === 0 ? '' : `; ${formatCount(started)} had already started and are unchanged`;
   const rest = waiting === 0 ? '' : ` Of these, ${unfinished(waiting)}.`;
-  return `${counted(undone, 'task is', 'tasks are')} dead again${kept}.${rest}`;
+  return `${counted(undone, 'task is', 'tasks are')} dead again${gone}${kept}.${rest}`;
 };
 
 const describeState = (operation: DescribedOperation): string => {
@@ -235,8 +254,8 @@ const describeSince = (operation: Operation, { waiting, dead, unchecked }: Curre
 
 /** Describes the progress and the results of an operation. A restart ends with what is true now. */
 export const describeOperation = (operation: DescribedOperation): string => {
-  const { current, total, undo } = operation;
-  if (current === undefined || total === 0 || !isFinished(operation) || undo === 'running')
+  const { current, total } = operation;
+  if (current === undefined || total === 0 || !isFinished(operation) || undoCountsOf(operation).isRunning)
     return describeState(operation);
   return changedCounts(operation) === null ? describeState(operation) : describeSince(operation, current);
 };

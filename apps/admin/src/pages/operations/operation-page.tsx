@@ -4,7 +4,6 @@ import {
   describeAllClear,
   describeUndoEffects,
   formatCount,
-  type Operation,
   type OperationDetail,
   type OperationFailureCode,
   type RepeatedFailure,
@@ -25,6 +24,7 @@ import {
   isFinished,
   operationTitle,
   pendingCount,
+  undoCountsOf,
 } from '../../features/operations/operation-text.js';
 import { PendingNotice } from '../../features/operations/pending-operations.js';
 import { SideEffectsWarning } from '../../features/operations/side-effects.js';
@@ -54,30 +54,35 @@ const commandFailures: Readonly<Record<OperationCommand, string>> = {
   undo: 'The undo failed',
 };
 
-const undoDisabledReason = ({ action, done, undo, verified }: Operation): string | null => {
-  if (undo === 'running') return 'The undo is in progress.';
-  if (!awaitsEnds({ action })) return done === 0 ? 'There is nothing to undo.' : null;
-  if (undo === 'completed' && verified.waiting === 0)
-    return 'The undo is complete: tasks that had started are unchanged.';
-  if (done === 0) return 'No task has been restarted yet.';
-  return verified.waiting === 0 ? 'Every restarted task has finished, so there is nothing to undo.' : null;
+const undoDisabledReason = (operation: OperationDetail): string | null => {
+  const { done, undo, current } = operation;
+  const { isRunning, waiting, hasPendingCanaries } = undoCountsOf(operation);
+  if (isRunning) return 'The undo is in progress.';
+  if (!awaitsEnds(operation)) return done === 0 ? 'There is nothing to undo.' : null;
+  if (waiting > 0 || hasPendingCanaries) return null;
+  if (current !== undefined && current.waiting > 0)
+    return 'The tasks that still wait were restarted once more, outside of this operation. Undo that restart instead.';
+  if (undo === 'completed') return 'The undo is complete: tasks that had started are unchanged.';
+  return done === 0
+    ? 'No task has been restarted yet.'
+    : 'Every restarted task has finished, so there is nothing to undo.';
 };
 
 interface OperationProps {
   readonly operation: OperationDetail;
 }
 
-const undoTextsOf = ({ action, done, verified }: Operation) =>
-  awaitsEnds({ action })
+const undoTextsOf = (operation: OperationDetail) =>
+  awaitsEnds(operation)
     ? {
         title: 'Undo the restart of tasks that have not started?',
         confirmLabel: 'Undo the restart',
-        text: `Of ${counted(verified.waiting, 'task')} still waiting, those that no worker has taken become dead tasks again, under their old ids. Tasks that have started are unchanged.`,
+        text: `Of ${counted(undoCountsOf(operation).waiting, 'task')} still waiting, those that no worker has taken become dead tasks again, under their old ids. Tasks that have started are unchanged.`,
       }
     : {
         title: 'Undo the operation?',
         confirmLabel: 'Undo the operation',
-        text: `Of ${counted(done, unitOf(action))}, those that have not changed in the meantime return to their previous state.`,
+        text: `Of ${counted(operation.done, unitOf(operation.action))}, those that have not changed in the meantime return to their previous state.`,
       };
 
 const UndoAction = ({ operation }: OperationProps) => {
@@ -163,6 +168,22 @@ const OperationActions = ({ operation }: OperationProps) => {
     </>
   );
 };
+
+const CanaryRestarts = ({ operation: { canaryRestarts } }: OperationProps) =>
+  canaryRestarts !== undefined && (
+    <p className="section-text">
+      Canary tasks that died were restarted in{' '}
+      {canaryRestarts.map(({ id }, index) => (
+        <span key={id}>
+          {index > 0 && ', '}
+          <Link to="/operations/$operationId" params={{ operationId: id }}>
+            operation {id}
+          </Link>
+        </span>
+      ))}
+      . Undo includes them.
+    </p>
+  );
 
 const maxQueues = 5;
 
@@ -317,6 +338,7 @@ export const OperationPage = () => {
               <StatusAnnouncement operation={operation} />
               <ProgressBar operation={operation} />
               <PausedKeysNotice operation={operation} />
+              <CanaryRestarts operation={operation} />
               <StillDead operation={operation} />
               <PendingNotice
                 lead="This operation left out the tasks that were waiting in"

@@ -59,6 +59,7 @@ import {
   selectOperations,
   type StoredParameters,
   storeOperation,
+  storeParameters,
 } from '../../store/operations/operations.js';
 import { hidePending } from '../../store/operations/pending-operations.js';
 import { visibleQueueIds } from '../../store/queues/queues.js';
@@ -138,6 +139,7 @@ export class OperationsService {
       const detail = {
         ...operation,
         groups: size === undefined ? undefined : await describeGroups(sql, id, size),
+        canaryRestarts: size === undefined ? undefined : await describeCanaryRestarts(sql, id, caller),
         failures: failures.filter(({ count }) => count > 0),
         failedAgain: await groupsWithRootCauses(
           sql,
@@ -289,6 +291,7 @@ const toParametersResponse = ({
   scheduledAt,
   until,
   queuePatterns: _queuePatterns,
+  canaryRestartIds: _canaryRestartIds,
   ...others
 }: StoredParameters & Pick<Operation, 'first' | 'sideEffects' | 'pendingIn'>) => ({
   ...others,
@@ -388,10 +391,12 @@ const recordCreation = (sql: Sql, audit: AuditContext, record: OperationRecord):
  */
 const restartCanaries = async (
   sql: Sql,
-  { id, ratePerSecond }: OperationRecord,
+  { id, ratePerSecond, parameters }: OperationRecord,
   deadIds: readonly string[],
   audit: AuditContext,
 ): Promise<void> => {
+  if (deadIds.length === 0) return;
+  const canaryRestartIds = [...(parameters.canaryRestartIds ?? [])];
   for (let from = 0; from < deadIds.length; from += limits.batchItems) {
     const ids = deadIds.slice(from, from + limits.batchItems);
     const request: SearchedRequest = {
@@ -402,7 +407,8 @@ const restartCanaries = async (
       dryRun: false,
       searchedIds: null,
     };
-    const { total, pendingIn } = await createIn(sql, request, audit);
+    const { id: createdId, total, pendingIn } = await createIn(sql, request, audit);
+    canaryRestartIds.push(createdId);
     if (total === ids.length) continue;
     const cause =
       pendingIn === undefined
@@ -410,6 +416,43 @@ const restartCanaries = async (
         : `wait for their turn in ${pendingIn.map(describePending).join(' and in ')}. Let it finish, or cancel it`;
     throw new SpoolError('conflict', `Some of the dead canary tasks ${cause}.`);
   }
+  storeParameters(sql, id, { ...parameters, canaryRestartIds });
+};
+
+/** Reads the operations that {@link restartCanaries} has created, unless they are pruned or hidden from the caller. */
+const readCanaryRestarts = async (
+  sql: Sql,
+  { parameters }: OperationRecord,
+  caller: Caller,
+): Promise<Operation[]> => {
+  const records: OperationRecord[] = [];
+  for (const id of parameters.canaryRestartIds ?? []) {
+    const record = await readOperation(sql, id);
+    if (record !== null) records.push(record);
+  }
+  if (records.length === 0) return [];
+  const operations = await toOperationResponses(sql, records, caller);
+  return operations.filter(({ queues }) => queues.every((name) => coversQueue(caller, name)));
+};
+
+const describeCanaryRestarts = async (
+  sql: Sql,
+  operationId: string,
+  caller: Caller,
+): Promise<OperationDetail['canaryRestarts']> => {
+  const record = await readOperation(sql, operationId);
+  const restarts = record === null ? [] : await readCanaryRestarts(sql, record, caller);
+  if (restarts.length === 0) return undefined;
+  return restarts.map(({ id, state, total, done, failed, undone, verified, undo }) => ({
+    id,
+    state,
+    total,
+    done,
+    failed,
+    undone,
+    verified,
+    undo,
+  }));
 };
 
 const refusals = {
@@ -446,6 +489,11 @@ const commandIn = async (
   const decision = decideCommand(snapshotOf(before, counts), command);
   if ('refusal' in decision) throw new SpoolError('conflict', refusals[decision.refusal](before.state));
   if (group !== undefined) await restartCanaries(sql, before, await resumeGroupIn(sql, before, group), audit);
+  // An operation is older than its canary restarts, so these locks are taken in the order of the ids.
+  if (command === 'undo')
+    for (const restart of await readCanaryRestarts(sql, before, audit.caller))
+      if (!hasEnded(restart) || restart.verified.waiting > 0)
+        await commandIn(sql, { id: restart.id, command, audit });
   const nowMs = await readClock(sql);
   const after = { ...before, ...decision };
   if (hasEnded(after) && !hasEnded(before)) {

@@ -27,6 +27,8 @@ export interface StoredParameters extends OperationParameters {
    */
   readonly queuePatterns?: readonly string[];
   readonly canaryPerGroup?: number | undefined;
+  /** The operations that have restarted the dead canary tasks of this one. */
+  readonly canaryRestartIds?: readonly string[];
 }
 
 /** The action name that is stored instead of `restart` if the operation has `canaryPerGroup`. */
@@ -105,6 +107,8 @@ const insertOne =
 const updateOne =
   'UPDATE operations SET state = ?, attention = ?, is_past_canary = ?, undo_state = ?, undo_place = ?, total = ?, done = ?, ' +
   'failed = ?, undone = ?, paced_until_us = ?, last_restart_at = ?, finished_at = ?, verified_at = ? WHERE id = ?';
+
+const updateParameters = 'UPDATE operations SET parameters = ? WHERE id = ?';
 
 const attentionTo = (operation: OperationRecord): number => {
   if (operation.undo === 'running') return attention.work;
@@ -186,6 +190,11 @@ export const storeOperation = (sql: Sql, operation: OperationRecord): void => {
     verifiedAtMs === null ? null : new Date(verifiedAtMs),
     operation.id,
   ]);
+};
+
+/** Replaces the parameters of a locked operation. */
+export const storeParameters = (sql: Sql, id: string, parameters: StoredParameters): void => {
+  sql.defer(updateParameters, [JSON.stringify(parameters), id]);
 };
 
 /** Which operations to list. */
