@@ -7,8 +7,10 @@ import {
   limits,
   queueName,
 } from '@spool/contracts';
+import type { ReactNode } from 'react';
 import { useController, useWatch } from 'react-hook-form';
 import { z } from 'zod';
+import { UnknownOutcome } from '../../api/lost-answers.js';
 import { useAllOverrides, usePauseKey, useSetKeyLimits } from '../../api/overrides.js';
 import { useQueue } from '../../api/queues.js';
 import { DialogForm } from '../../ui/buttons/buttons.js';
@@ -18,6 +20,7 @@ import { RelativeTime, useZone, zoneName } from '../../ui/time/time.js';
 import { FormFailure } from '../changes/form-failure.js';
 import { useSchemaForm } from '../changes/schema-form.js';
 import { showSuccess } from '../changes/toasts.js';
+import { OutcomeAdvice } from '../changes/unknown-outcome.js';
 import { limit, limitValuesOf } from '../queues/limit-values.js';
 import { QueuesPicker } from '../queues/queue-picker.js';
 import { AuthoredText } from '../reads/authored-text.js';
@@ -53,11 +56,22 @@ const keyField = { label: 'Limit key', autoComplete: 'off', spellCheck: false, '
 
 const takeFocus = (element: HTMLElement | null): void => element?.focus();
 
-const Failure = ({ text }: { readonly text: string }) => (
+const Failure = ({ children }: { readonly children: ReactNode }) => (
   <p className="form-failure" role="alert" tabIndex={-1} ref={takeFocus}>
-    {text}
+    {children}
   </p>
 );
+
+const NotPaused = ({ queue, error }: { readonly queue: string; readonly error: Error }) =>
+  error instanceof UnknownOutcome ? (
+    <Failure>
+      The outcome in {queue} is unknown. <OutcomeAdvice error={error} />
+    </Failure>
+  ) : (
+    <Failure>
+      The key was not paused in {queue}. {describeError(error)}
+    </Failure>
+  );
 
 const pauseForm = z.object({
   limitKey: limitKeySchema,
@@ -137,10 +151,10 @@ const PauseKeyForm = ({ limitKey, queues, onClose }: PauseKeyProps) => {
         )}
         <TextInput {...reasonField} data-autofocus {...field('reason')} />
         {kept.length > 0 && (
-          <Failure text={`Nothing changed in ${queuesOf(kept)}, where the key already has a longer pause.`} />
+          <Failure>Nothing changed in {queuesOf(kept)}, where the key already has a longer pause.</Failure>
         )}
         {refused.map(({ queue, error }) => (
-          <Failure key={queue} text={`The key was not paused in ${queue}. ${describeError(error)}`} />
+          <NotPaused key={queue} queue={queue} error={error} />
         ))}
         <FormFailure refusals={refusals} error={failure} />
       </Stack>

@@ -81,9 +81,11 @@ const BackfillPlan = ({ runs }: { readonly runs: readonly ScheduleRun[] }) => (
 const rangeTime = timeText.min(1, 'Enter a date and a time.').transform(timeOfField);
 const rangeForm = z.object({ from: rangeTime, to: rangeTime });
 
-const describeBackfill = (name: string, enqueued: number, times: number): string => {
+const describeBackfill = (name: string, enqueued: number, planned: readonly ScheduleRun[]): string => {
   if (enqueued > 0) return `Backfilled ${counted(enqueued, 'run')} of ${name}`;
-  return `Nothing was backfilled: ${times === 0 ? `${name} has no time in this period` : 'each time already has a task'}`;
+  // The missing runs were made by a colleague, or by a first try whose answer was lost.
+  if (planned.some(({ taskId }) => taskId === null)) return `Each time of ${name} in this period has a task`;
+  return `Nothing was backfilled: ${planned.length === 0 ? `${name} has no time in this period` : 'each time already has a task'}`;
 };
 
 const BackfillForm = ({ schedule: { name }, onClose }: ScheduleProps & { readonly onClose: () => void }) => {
@@ -96,7 +98,7 @@ const BackfillForm = ({ schedule: { name }, onClose }: ScheduleProps & { readonl
     if (planned === undefined) return preview.run(range);
     backfill.run(range, {
       onSuccess: onClose,
-      notify: ({ runs, enqueued = 0 }) => showSuccess(describeBackfill(name, enqueued, runs.length)),
+      notify: ({ enqueued = 0 }) => showSuccess(describeBackfill(name, enqueued, planned)),
       notifyFailure: (error) => showFailure(`${name} was not backfilled`, error),
     });
   });

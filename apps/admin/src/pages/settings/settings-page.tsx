@@ -4,13 +4,13 @@ import { getRouteApi } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { z } from 'zod';
 import { useChangePassword, useEndSession, useOwnSessions, useSession } from '../../api/session.js';
+import { useMayOpen } from '../../features/addresses/page-access.js';
 import type { SettingsPart, SettingsSearch } from '../../features/addresses/search.js';
 import { FormFailure } from '../../features/changes/form-failure.js';
 import { issuesOfProblem, useSchemaForm } from '../../features/changes/schema-form.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { QueryResult } from '../../features/reads/query-result.js';
-import { useMissingAdministration } from '../../features/sign-in/administrator.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
 import { Facts, Page, Section } from '../../ui/page/page.js';
 import { actionsColumn, timeColumn, type Column } from '../../ui/tables/columns.js';
@@ -184,8 +184,9 @@ export const SettingsPage = () => {
   const { part = 'account' } = search;
   const onSearch = (next: SettingsSearch) => void navigate({ search: { part, ...next } });
   const { Panel } = tabs[part];
-  const mayAdminister = useMissingAdministration() === null;
-  const offered = names.filter((name) => mayAdminister || name === 'account' || name === part);
+  const mayOpen = useMayOpen();
+  // The tab of a link from a colleague stays, because its panel explains the refusal.
+  const offered = names.filter((name) => name === part || mayOpen(`/settings?part=${name}`));
   return (
     <Page title="Settings" panel={Panel !== undefined && <Panel search={search} onSearch={onSearch} />}>
       <Tabs
