@@ -339,12 +339,12 @@ describe('the filter of queues', () => {
     await page.keyboard.press('/');
     await page.keyboard.type('MAIL ');
 
-    await expectParameter(page, 'name', 'MAIL ');
+    await expectParameter(page, 'name', 'MAIL');
     await expectRowCount(page, 'Queues', 1);
     await page.getByRole('link', { name: 'zone-mail' }).click();
     await expectShown(page.getByRole('heading', { name: 'zone-mail' }));
     await page.goBack();
-    await expectValue(page.getByLabel('Name contains'), 'MAIL ');
+    await expectValue(page.getByLabel('Name contains'), 'MAIL');
     await page.getByLabel('Name contains').fill('%');
     await expectText(page, 'Nothing matches');
   });

@@ -135,10 +135,8 @@ describe('operators', () => {
       await expectShown(page.getByRole('tooltip', { name: /the last administrator of every queue/ }));
     }
 
-    await panel.getByLabel('Role').selectOption('viewer');
-    await panel.getByRole('button', { name: 'Save' }).click();
-
-    await expectShown(panel.getByRole('alert').filter({ hasText: 'last enabled administrator' }));
+    await expectShown(panel.getByText('Ask another administrator to change your rights'));
+    await expectGone(panel.getByLabel('Role'));
   });
 });
 

@@ -196,6 +196,8 @@ const AfterEnd = ({ queue, limits: present }: Pick<KeyOverride, 'queue' | 'limit
   );
 };
 
+const describeNotSet = (error: Error): string => `The limits were not set. ${describeError(error)}`;
+
 const KeyLimitsForm = ({ queue, limitKey, limits: given, onClose }: KeyLimitsProps) => {
   const values = { limitKey, ...limitValuesOf(given ?? {}), forMs: '', reason: given?.reason ?? '' };
   const { form, field, submit, refusals } = useSchemaForm(limitsForm, values);
@@ -242,7 +244,7 @@ const KeyLimitsForm = ({ queue, limitKey, limits: given, onClose }: KeyLimitsPro
         <NativeSelect label="Lasts" data={useEndChoices(presentEnd)} {...field('forMs')} />
         {hasEnd && <AfterEnd queue={queue} limits={present} />}
         <TextInput {...reasonField} {...field('reason')} />
-        <FormFailure refusals={refusals} error={error} />
+        <FormFailure refusals={refusals} error={error} describe={describeNotSet} />
       </Stack>
     </DialogForm>
   );
