@@ -1,9 +1,16 @@
 // @nightly It follows long paths in a browser.
 import { describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
+import { signInNew } from '@spool/test-bed/support/callers.js';
 import { makeDeadTask, makeHeldOrder } from '@spool/test-bed/support/picture.js';
 import { setUpConsole } from './support/console.js';
-import { expectParameter, expectRowCount, expectShown, expectValue } from './support/page-checks.js';
+import {
+  expectGone,
+  expectParameter,
+  expectRowCount,
+  expectShown,
+  expectValue,
+} from './support/page-checks.js';
 
 const stage = setUpConsole();
 
@@ -89,6 +96,24 @@ describe('a typed reason', () => {
     await button(page, 'Hold thread').click();
     await expectShown(page.getByRole('region', { name: 'Hold' }));
     expect((await stage.client.threads.get('manual')).hold).toMatchObject({ reason: 'Audit' });
+  });
+});
+
+describe('a pasted name with spaces around it', () => {
+  it('finds its thread', async () => {
+    await makeHeldOrder(stage.client, 'pasted-1');
+    const page = await stage.open('/threads?show=all');
+    await page.getByLabel('Begins with').fill(' pasted-1 ');
+    await expectParameter(page, 'prefix', 'pasted-1');
+    await expectShown(link(page, 'pasted-1'));
+  });
+
+  it('names the queue of the first steps', async () => {
+    const page = await stage.open('/', await signInNew(stage.spool, { role: 'admin', queues: ['fresh*'] }));
+    await page.getByLabel('Name of the queue').fill(' fresh-orders ');
+    await button(page, 'Create queue').click();
+    await expectGone(page.getByLabel('Name of the queue'));
+    expect(await stage.client.queues.get('fresh-orders')).toMatchObject({ name: 'fresh-orders' });
   });
 });
 

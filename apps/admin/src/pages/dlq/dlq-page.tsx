@@ -150,6 +150,9 @@ const exactMatch = { exact: true } as const;
 const ViewSwitch = ({ search }: { readonly search: DlqSearch }) => {
   const { queue } = search;
   const q = formatFilter(parseFilter(search.q ?? '').filter(isPartOfGroups));
+  // The current view keeps its filter. On the page of an error, it leads to the tasks of every error.
+  const kept: DlqSearch =
+    search.group === undefined ? search : { ...search, group: undefined, view: 'tasks' };
   const views = [
     { label: 'By error', search: { queue, q }, isCurrent: !showsTaskList(search) },
     { label: 'By task', search: { queue, q: search.q, view: 'tasks' }, isCurrent: showsTaskList(search) },
@@ -160,7 +163,7 @@ const ViewSwitch = ({ search }: { readonly search: DlqSearch }) => {
         <Link
           key={view.label}
           to="/dlq"
-          search={view.isCurrent ? search : view.search}
+          search={view.isCurrent ? kept : view.search}
           activeOptions={exactMatch}
           aria-current={view.isCurrent ? 'page' : undefined}
         >
