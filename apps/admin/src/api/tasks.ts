@@ -96,18 +96,13 @@ export const useReschedule = (id: string) =>
 export const useSetPriority = (id: string) =>
   useChange((priority: number) => client.tasks.setPriority(id, priority));
 
+type TaskSetting = Pick<TaskDetail, 'scheduledAt'> | Pick<TaskDetail, 'priority'>;
+
 /** Gives a task its previous time or priority, unless somebody has replaced the value that this tab has set. */
-export const undoTaskChange = async (
-  changed: Pick<TaskDetail, 'id' | 'scheduledAt' | 'priority'>,
-  before: Pick<TaskDetail, 'scheduledAt'> | Pick<TaskDetail, 'priority'>,
-): Promise<void> => {
-  const { id } = changed;
+export const undoTaskChange = async (id: string, own: TaskSetting, before: TaskSetting): Promise<void> => {
   const present = await client.tasks.get(id);
-  const [member, noun] =
-    'priority' in before ? (['priority', 'priority'] as const) : (['scheduledAt', 'time'] as const);
   if (hasValues(present, before)) return;
-  if (present[member] !== changed[member])
-    throw new Error(`The ${noun} of task ${id} has changed again since, so it stays as it is.`);
+  if (!hasValues(present, own)) throw new Error(`Task ${id} has changed again since, so it stays as it is.`);
   await ('priority' in before
     ? client.tasks.setPriority(id, before.priority)
     : client.tasks.reschedule(id, before.scheduledAt));
