@@ -95,6 +95,15 @@ const changes: Record<string, () => Promise<Change>> = {
     const click = () => button(page, 'Pause queue').click();
     return { page, click, done: `Paused ${queue}`, count: audited('queue.pause') };
   },
+  'a pause of a key': async () => {
+    const queue = await newQueue();
+    const page = await stage.open(`/queues/${queue}`);
+    await chooseAction(page, 'Pause a key');
+    await page.getByRole('dialog').getByLabel('Limit key').fill('acme');
+    const click = () => page.getByRole('dialog').locator('[type=submit]').click();
+    const count = async () => (await stage.client.overrides.list({ queue })).items.length;
+    return { page, click, done: 'Paused key acme', count };
+  },
   'an edit of a schedule': async () => {
     const page = await stage.open(`/schedules/${await newSchedule()}?edit=yes`);
     await page.getByLabel('Type').fill('mine');
@@ -206,7 +215,7 @@ describe.each(Object.entries(changes))('The lost answer to %s', (_, prepare) => 
     const reconnect = await loseAnswer(page, cut, true);
 
     await click();
-    await expectShown(toast(page, 'The outcome is unknown'));
+    await expectShown(toast(page, /The outcome (in .+ )?is unknown/).getByRole('link'));
     await expectNoFailure(page);
     // The second click comes before the page has caught up.
     await page.evaluate('__TSR_ROUTER__.options.context.queryClient.invalidateQueries = async () => {}');
@@ -218,6 +227,27 @@ describe.each(Object.entries(changes))('The lost answer to %s', (_, prepare) => 
     expect(await count()).toBe(before + 1);
     await page.evaluate('delete __TSR_ROUTER__.options.context.queryClient.invalidateQueries');
   });
+});
+
+it('does not take its own change of rights for that of someone else', async () => {
+  const { id } = await stage.client.operators.create({
+    username: freshName('kim'),
+    role: 'viewer',
+    queues: ['*'],
+  });
+  const page = await stage.open(`/settings?part=operators&open=${id}`);
+  await page.getByLabel('Role').selectOption('operator');
+  const save = page.locator('form [type=submit]');
+  const reconnect = await loseAnswer(page, cut, true);
+  await save.click();
+  await expectShown(toast(page, 'The outcome is unknown'));
+  reconnect();
+
+  const saved = page.waitForResponse((response) => response.request().method() === 'PATCH');
+  await save.click();
+
+  expect((await saved).ok()).toBe(true);
+  await expectNoFailure(page);
 });
 
 describe('A response of Spool that it is unavailable', () => {
