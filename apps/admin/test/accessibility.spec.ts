@@ -58,7 +58,7 @@ const pages = [
   ['audit-entry', '/audit?open=6', 'Address'],
   ['account', '/settings', 'Sessions'],
   ['operators', '/settings?part=operators', 'May sign in'],
-  ['operator', '/settings?part=operators&open=1', 'Reset password'],
+  ['operator', '/settings?part=operators&open=1', 'Change password'],
   ['create-operator', '/settings?part=operators&create=yes', 'A random password'],
   ['api-keys', '/settings?part=keys', 'first key'],
   ['create-key', '/settings?part=keys&create=yes', 'dequeue, complete and fail tasks'],
