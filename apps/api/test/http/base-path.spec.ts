@@ -179,7 +179,10 @@ describe('The path', () => {
 
     const { data } = JSON.parse(await eventually('an alert', async () => messages[0] ?? null));
     receiver.close();
-    expect(data).toMatchObject({ url: `${publicUrl}/`, began: [{ url: `${publicUrl}/dlq?queue=${queue}` }] });
+    expect(data).toMatchObject({
+      url: `${publicUrl}/`,
+      began: [{ url: `${publicUrl}/dlq?queue=${queue}&view=tasks` }],
+    });
   });
 
   it('is in the first credentials', async () => {

@@ -91,7 +91,8 @@ const withQuery = (path: string, query: Record<string, string>): string =>
 
 /** The page of the console that shows an alert. */
 const pathOf = ({ kind, queue, problems: [first] }: NewsItem): string => {
-  if (kind === 'dead-tasks' && first?.numbers['deadTasks'] !== 0) return withQuery('/dlq', { queue });
+  if (kind === 'dead-tasks' && first?.numbers['deadTasks'] !== 0)
+    return withQuery('/dlq', { queue, view: 'tasks' });
   if (kind === 'held-threads') return withQuery('/threads', { queue, show: 'held' });
   if (first === undefined) return `/queues/${queue}`;
   const { type, id, scope } = first.subject;

@@ -28,8 +28,8 @@ export const withoutAddress = (error: string, address: string): string => {
     .replaceAll(ipAddress, hiddenValue);
 };
 
-/** These statuses mean that the receiver is busy or down, so the message is not to blame. */
-const outageStatuses: ReadonlySet<number> = new Set([429, 503]);
+/** These statuses mean that the receiver is busy, slow or down, so the message is not to blame. */
+const outageStatuses: ReadonlySet<number> = new Set([408, 429, 502, 503, 504]);
 
 const blameOf = (status: number): SendResult['blame'] => {
   if (outageStatuses.has(status) || status < 400) return undefined;
@@ -41,10 +41,13 @@ const blameOf = (status: number): SendResult['blame'] => {
  * only if it is a short code, such as Slack's `channel_is_archived`.
  */
 const deliveryOf = (result: PostResult, url: string): SendResult => {
-  if (result.kind !== 'answered') {
-    const wasSent = result.kind === 'timeout' || result.kind === 'broken';
-    return { delivered: false, error: result.message, blame: wasSent ? 'possible' : undefined };
-  }
+  // A firewall can break the connection because of the content. A timeout is no refusal.
+  if (result.kind !== 'answered')
+    return {
+      delivered: false,
+      error: result.message,
+      blame: result.kind === 'broken' ? 'possible' : undefined,
+    };
   if (result.status >= 200 && result.status < 300) return { delivered: true, error: null };
   const body = result.body.toString('utf8', 0, 100).trim();
   const code = /^[a-z_]{1,50}$/.test(body) && !url.includes(body) ? ` (${body})` : '';

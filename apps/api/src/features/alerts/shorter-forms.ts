@@ -6,7 +6,7 @@ import type { AlertMessage } from './message.js';
 export interface SendResult extends AlertDelivery {
   /**
    * Whether the message's content may have caused the failure. For example, this is `likely` for HTTP 413, `possible`
-   * for HTTP 500, and undefined if Spool could not connect.
+   * for HTTP 500, and undefined if Spool could not connect or got no response in time.
    */
   readonly blame?: 'likely' | 'possible' | undefined;
 }
@@ -44,11 +44,15 @@ export const sendOrShorten = async (
   for (const [place, form] of shorterFormsOf(message).entries()) {
     if (blame === undefined || (blame === 'possible' && earlierAttempts < attemptsBeforeDoubt)) break;
     const shorter = await send(`${id}_${place + 1}`, form);
-    if (shorter.delivered)
+    if (shorter.delivered) {
+      // An outage may have ended between the two requests, and the alert would then be lost.
+      const again = whole.blame === 'possible' ? await send(id, message) : whole;
+      if (again.delivered) return again;
       return {
         delivered: true,
         error: `The channel accepted only a shortened form of the last message. ${whole.error}`,
       };
+    }
     ({ blame } = shorter);
   }
   return whole;

@@ -90,7 +90,7 @@ describe('A webhook', () => {
       `Over: Tasks are dying in ${queue}`,
     ]);
     expect(messages()[0]?.data.began).toMatchObject([
-      { kind: 'dead-tasks', queue, url: `https://spool.example/dlq?queue=${queue}` },
+      { kind: 'dead-tasks', queue, url: `https://spool.example/dlq?queue=${queue}&view=tasks` },
     ]);
     const webhook = new Webhook((await client().alerts.channelSecret(name)).secret);
     for (const { body, headers, path } of deliveries) {
@@ -256,12 +256,14 @@ describe('A channel that fails', () => {
         await byHand(spool, 'UPDATE alert_channels SET retry_at = NULL');
         await newJob().run();
       }
-      expect(messages().at(-1)?.data).toMatchObject({
+      // After a 500, the whole message gets one more try.
+      const place = status === 500 ? -2 : -1;
+      expect(messages().at(place)?.data).toMatchObject({
         summary: expect.stringMatching(summary),
         shortened: true,
         url: 'https://spool.example/',
       });
-      expect(deliveries.at(-1)?.headers['webhook-id']).not.toBe(deliveries[0]?.headers['webhook-id']);
+      expect(deliveries.at(place)?.headers['webhook-id']).not.toBe(deliveries[0]?.headers['webhook-id']);
       expect((await client().alerts.getChannel(name)).error).toMatch(
         new RegExp(`shortened form.* ${status}`),
       );
@@ -272,6 +274,38 @@ describe('A channel that fails', () => {
       expect(messages().at(-1)?.data.ended).toMatchObject([{ queue }]);
       expect((await client().alerts.getChannel(name)).error).toBeNull();
     },
+  );
+
+  it.each([
+    ['hangs', 3, () => undefined],
+    ['responds with 504', 3, (response) => response.writeHead(504).end()],
+    ['responds with 500', 3, (response) => response.writeHead(500).end()],
+  ])(
+    'because its receiver %s for a while gets the whole alert',
+    async (_, failures, fail) => {
+      let left = failures;
+      const { queue, name, messages } = await watch(({ response }) =>
+        (left -= 1) >= 0 ? fail(response) : response.writeHead(200).end(),
+      );
+      await makeDead(here, queue, repeat(1));
+      for (let attempt = 0; attempt <= failures; attempt += 1) {
+        await byHand(spool, 'UPDATE alert_channels SET retry_at = NULL');
+        await runOnThree();
+        await until(
+          'the end of the attempt',
+          async () =>
+            (
+              await readRows(
+                spool,
+                'SELECT 1 FROM alert_channels WHERE message_id IS NOT NULL AND leased_until IS NOT NULL',
+              )
+            ).length === 0,
+        );
+      }
+      expect((await client().alerts.getChannel(name)).error).toBeNull();
+      expect(messages().at(-1)?.data.began).toMatchObject([{ queue }]);
+    },
+    70_000,
   );
 
   it('keeps its failure through a test that passes, while its message has not arrived', async () => {
