@@ -19,7 +19,7 @@ import {
   type SavedView,
 } from '@spool/contracts';
 import { IconBookmark, IconFilter, IconTrash } from '@tabler/icons-react';
-import { useState, type KeyboardEvent } from 'react';
+import { type KeyboardEvent, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { useFoundWorkerIds } from '../../api/monitoring.js';
 import { useDeleteView, useSaveView, useViews } from '../../api/tasks.js';
 import { PopoverAction, PopoverList } from '../../ui/forms/popover-list.js';
@@ -41,8 +41,31 @@ interface DraftFieldProps {
   readonly onRemoveLast: () => void;
 }
 
+/** The label of the field that had the focus when the current render removed it. */
+let removedWithFocus: string | null = null;
+
+/** A search can change the view of its page, which replaces the field. The new field then takes over the focus. */
+const useFocusAcrossViews = (label: string, closeDropdown: () => void) => {
+  const field = useRef<HTMLInputElement>(null);
+  const onTakeOver = useEffectEvent(closeDropdown);
+  useLayoutEffect(() => {
+    const input = field.current;
+    if (removedWithFocus === label) {
+      input?.focus();
+      onTakeOver();
+    }
+    return () => {
+      if (input !== document.activeElement) return;
+      removedWithFocus = label;
+      queueMicrotask(() => (removedWithFocus = null));
+    };
+  }, [label]);
+  return field;
+};
+
 const DraftField = (props: DraftFieldProps) => {
   const { label, placeholder, draft, combobox, onDraft, onCommit, onRemoveLast } = props;
+  const field = useFocusAcrossViews(label, () => combobox.closeDropdown());
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
     if (event.key === 'Backspace' && draft === '') onRemoveLast();
     // Escape leaves the field for its bar, where the page's shortcuts work.
@@ -56,6 +79,7 @@ const DraftField = (props: DraftFieldProps) => {
   return (
     <Combobox.EventsTarget>
       <PillsInput.Field
+        ref={field}
         data-filter-bar
         aria-label={label}
         placeholder={placeholder}

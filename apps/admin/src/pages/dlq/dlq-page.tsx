@@ -1,6 +1,7 @@
 import { formatFilter, isPartOfGroups, parseFilter } from '@spool/contracts';
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
 import { useDeadTasks, useErrorGroup } from '../../api/dead-tasks.js';
+import { useWordsOfTasks } from '../../api/named-dead-tasks.js';
 import { useMissingPermission } from '../../api/session.js';
 import {
   deadTaskFilterOf,
@@ -149,7 +150,11 @@ const exactMatch = { exact: true } as const;
 
 const ViewSwitch = ({ search }: { readonly search: DlqSearch }) => {
   const { queue } = search;
-  const q = formatFilter(parseFilter(search.q ?? '').filter(isPartOfGroups));
+  const ofTasks = useWordsOfTasks(search.q, queue);
+  const parts = parseFilter(search.q ?? '').filter(
+    ({ key, value }) => key !== '' || !ofTasks.includes(value),
+  );
+  const q = formatFilter(parts.filter(isPartOfGroups));
   // The current view keeps its filter. On the page of an error, it leads to the tasks of every error.
   const kept: DlqSearch =
     search.group === undefined ? search : { ...search, group: undefined, view: 'tasks' };
@@ -180,7 +185,9 @@ const addsHistoryEntry = ({ open }: DlqSearch, change: Partial<DlqSearch>): bool
 
 /** Dead tasks, by error or one by one. */
 export const DlqPage = () => {
-  const search = route.useSearch();
+  const address = route.useSearch();
+  const namesTasks = useWordsOfTasks(address.q, address.queue).length > 0;
+  const search: DlqSearch = namesTasks ? { ...address, view: 'tasks' } : address;
   const navigate = route.useNavigate();
   const show = (change: Partial<DlqSearch>) =>
     void navigate({
