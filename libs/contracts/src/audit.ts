@@ -74,6 +74,20 @@ export const auditEntry = z.object({
 });
 export type AuditEntry = z.infer<typeof auditEntry>;
 
+/** The name of the API key or the operator that an entry is about, or else the id of its target. */
+export const auditTargetName = ({
+  target: { type, id },
+  actor,
+  before,
+  after,
+}: AuditEntry): string | null => {
+  if (type !== 'api-key' && type !== 'operator') return id;
+  const member = type === 'operator' ? 'username' : 'name';
+  const name = after?.[member] ?? before?.[member];
+  if (typeof name === 'string') return name;
+  return actor.type === type && actor.id === id ? actor.name : id;
+};
+
 /** The filter of the audit log. */
 export const auditQuery = z.strictObject({
   actor: z
@@ -95,7 +109,7 @@ export const auditQuery = z.strictObject({
     .optional()
     .meta({
       description:
-        'A type, a colon and an id, such as `task:4812`. An id or a name alone matches every type.',
+        'A type, a colon and an id, such as `task:4812`. An id or a name alone matches every type. Keys and operators also match by name.',
       examples: ['queue:orders'],
     }),
   ...timeRange,
@@ -114,8 +128,8 @@ export const auditRoutes = {
     summary: 'List the audit log, newest first',
     description: paragraphs(
       'To see what somebody did, filter by `actor`. If several keys have the name that you give, the filter matches the 20 newest of these keys, including revoked keys.',
-      'To see what happened to something, filter by `target`. If you filter by a task, the results include the bulk operations that selected the task, and recent calls that listed the task among several ids. If the task’s death caused a hold, the results also include the recent calls that resolved or released that hold.',
-      'A call that acts on several tasks writes a single entry, with the number of tasks and the first ids.',
+      'To see what happened to something, filter by `target`. If you filter by a task, the results include the operations and calls that changed or created the task. If the task’s death caused a hold, they also include the calls that ended that hold. If you filter by a queue, the results include the changes to its tasks, threads and schedules.',
+      'A call that acts on several tasks writes a single entry, with the number of tasks and their ids. If an entry concerns several queues, `after.inQueues` lists them.',
     ),
     query: auditQuery,
     responses: { 200: pageOf(auditEntry) },

@@ -70,6 +70,7 @@ const copies = [
   `INSERT INTO audit_log (at, actor, actor_type, actor_name, action, target)
    SELECT NOW(3) - INTERVAL t.id SECOND, CONCAT('operator:', t.id % 20), 'operator', t.id % 20,
      IF(t.id % 2 = 0, 'queue.pause', 'queue.resume'), CONCAT('queue:', t.id % 50) FROM tasks t`,
+  'INSERT INTO audited_tasks SELECT t.id, t.id % 20, NOW(3) - INTERVAL t.id SECOND FROM tasks t',
   `INSERT INTO schedules (name, queue_id, configuration, payload, payload_bytes, tick_at, run_at, runs, created_at, updated_at)
    SELECT CONCAT('schedule-', t.id), t.queue_id, '{}', 'null', 4, NOW(3) + INTERVAL t.id - 3 SECOND, NOW(3) + INTERVAL t.id - 3 SECOND,
      100, NOW(3), NOW(3) FROM tasks t`,
@@ -121,6 +122,7 @@ const filledTables = [
   'worker_attempts',
   'suspect_holders',
   'audit_log',
+  'audited_tasks',
   'operations',
   'operation_queues',
   'operation_tasks',

@@ -152,7 +152,7 @@ describe('The audit log', () => {
     for (const entry of items) expect(entry).toMatchObject({ queue, target: { type: 'queue', id: queue } });
   });
 
-  it('has one entry for a call on many tasks, with their number and a hundred ids', async () => {
+  it('has one entry for a call on many tasks, with their number and their ids', async () => {
     const queue = freshName('audited');
     await here.putQueue(queue);
     const ids = await makeDead(here, queue, repeat(150));
@@ -161,7 +161,7 @@ describe('The audit log', () => {
       { action: 'dead-task.delete', target: { type: 'task', id: null }, queue, after: { tasks: 150 } },
     ]);
     const [entry] = await entriesOf(answer);
-    expect(entry?.after?.['ids']).toHaveLength(limits.auditIds);
+    expect(entry?.after?.['ids']).toHaveLength(150);
     const again = await admin('POST', '/v1/dead-tasks/delete', { ids });
     expect(await entriesOf(again)).toEqual([]);
   });

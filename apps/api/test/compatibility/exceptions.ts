@@ -13,6 +13,11 @@ interface Exception {
 
 const exceptions: readonly Exception[] = [
   {
+    guard: 'limits',
+    matches: /^auditEntriesSearched is removed$/,
+    changelog: 'is not limited to the latest 2,000 entries',
+  },
+  {
     guard: 'settings',
     matches: /^SPOOL_DATABASE_TLS: the default off became $/,
     changelog: 'A database on another host that offers TLS',

@@ -24,6 +24,7 @@ const tablesOfNewRows = [
 /** The tables that the order leaves out, each with the reason why its locks close no cycle. */
 const unorderedTables: Readonly<Record<string, string>> = {
   audit_log: 'each row is new',
+  audited_tasks: 'the lock of the row in operation_tasks guards the row',
   awaited_endings: 'the lock of the task guards the row',
   deleted_tasks: 'the lock of the task guards the row',
   expiry_checks: 'the lock of the task guards the row',

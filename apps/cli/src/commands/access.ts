@@ -1,13 +1,14 @@
 import {
-  auditAction,
-  isObject,
-  permission,
-  role,
   type ApiKey,
+  auditAction,
   type AuditAction,
   type AuditEntry,
+  auditTargetName,
+  isObject,
   type Operator,
+  permission,
   type Permission,
+  role,
   type Role,
 } from '@spool/contracts';
 import { Option, type Command } from 'commander';
@@ -224,10 +225,11 @@ export const addOperators = (program: Command): void => {
 };
 
 /** The target of a change of one limit key is its queue, which has its own column. */
-const describeTarget = ({ action, target, after }: AuditEntry): string => {
+const describeTarget = (entry: AuditEntry): string => {
+  const { action, target, after } = entry;
   const limitKey = action.startsWith('limit-key.') && isObject(after) ? after['limitKey'] : undefined;
   if (typeof limitKey === 'string') return `limit key ${limitKey}`;
-  return target.id === null ? target.type : `${target.type} ${target.id}`;
+  return target.id === null ? target.type : `${target.type} ${auditTargetName(entry)}`;
 };
 
 const auditColumns: readonly Column<AuditEntry>[] = [

@@ -17,8 +17,9 @@ interface EntryProps {
   readonly entry: AuditEntry;
 }
 
-const LinkedTarget = ({ entry: { action, target, queue } }: EntryProps) => {
-  if (target.id === null) return <Target target={target} />;
+const LinkedTarget = ({ entry }: EntryProps) => {
+  const { action, target, queue } = entry;
+  if (target.id === null) return <Target entry={entry} />;
   if (action === 'queue.delete') return <IsolatedText text={target.id} />;
   if (target.type === 'thread')
     return (
@@ -35,7 +36,7 @@ const LinkedTarget = ({ entry: { action, target, queue } }: EntryProps) => {
         </Link>
       </>
     );
-  return <Target target={target} />;
+  return <Target entry={entry} />;
 };
 
 const Sentence = ({ entry, namesQueue }: EntryProps & { readonly namesQueue: boolean }) => {

@@ -1,4 +1,4 @@
-import { type AuditActor, type AuditEntry, type AuditTarget, auditTargetLabels } from '@spool/contracts';
+import { type AuditActor, type AuditEntry, auditTargetLabels, auditTargetName } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { CSSProperties, ReactNode } from 'react';
 import type { Column } from '../../ui/tables/columns.js';
@@ -24,7 +24,8 @@ export const Actor = ({ actor: { type, name } }: { readonly actor: Pick<AuditAct
 );
 
 /** The target of an action, as a link where it has a page. */
-export const Target = ({ target: { type, id } }: { readonly target: AuditTarget }) => {
+export const Target = ({ entry }: { readonly entry: AuditEntry }) => {
+  const { type, id } = entry.target;
   if (id === null) return auditTargetLabels[type];
   if (type === 'queue') return <QueueLink queue={id} />;
   if (type === 'task') return <TaskLink id={id} />;
@@ -36,7 +37,7 @@ export const Target = ({ target: { type, id } }: { readonly target: AuditTarget 
     );
   return (
     <Labelled label={`${auditTargetLabels[type]} `}>
-      <Name text={id} />
+      <Name text={auditTargetName(entry) ?? id} />
     </Labelled>
   );
 };
@@ -54,12 +55,12 @@ export const auditColumns: readonly Column<AuditEntry>[] = [
   { name: 'Action', width: 160, cell: ({ action }) => <span className="untrusted">{action}</span> },
   {
     name: 'Target',
-    namesOf: ({ target }) => [target.id],
+    namesOf: (entry) => [auditTargetName(entry)],
     widthBesideName: 66,
     hasOwnLineOnPhone: true,
-    idOf: ({ target: { id } }) => (id !== null && /^\d{1,19}$/.test(id) ? id : null),
+    idOf: (entry) => /^\d{1,19}$/.exec(auditTargetName(entry) ?? '')?.[0] ?? null,
     widthBeforeId: 66,
-    cell: ({ target }) => <Target target={target} />,
+    cell: (entry) => <Target entry={entry} />,
   },
   { name: 'Changes', wishedWidth: 480, showsOnPhone: false, cell: (entry) => <Changes entry={entry} /> },
 ];

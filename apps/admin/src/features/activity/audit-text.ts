@@ -36,6 +36,9 @@ const flatten = (state: Readonly<Record<string, unknown>>, parent = ''): [path: 
 /** The entry of such an action has all settings before and after. Others may list afterwards only what they changed. */
 export const changesSettings = (action: string): boolean => /\.(put|patch)$/.test(action);
 
+/** The log never has a payload, only the fact that it changed. */
+const changedPayload: Change = { path: 'payload', before: null, after: 'changed' };
+
 /** Returns the differences between two states; every value when one of the states is null. */
 export const diffStates = (before: AuditState, after: AuditState, action = ''): Change[] => {
   const [oldValues, newValues] = [new Map(flatten(before ?? {})), new Map(flatten(after ?? {}))];
@@ -47,6 +50,7 @@ export const diffStates = (before: AuditState, after: AuditState, action = ''): 
     const isGroup =
       ['{}', 'null'].includes(change.before ?? change.after ?? '') &&
       paths.some((other) => other.startsWith(`${path}.`));
+    if (path === 'payloadChanged' && change.after === 'true') return [changedPayload];
     return change.before === change.after || isUnlisted || isGroup ? [] : [change];
   });
 };

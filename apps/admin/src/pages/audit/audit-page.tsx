@@ -37,7 +37,7 @@ const changeColumns: readonly Column<Change>[] = [
 ];
 
 const EntryDetails = ({ entry }: { readonly entry: AuditEntry }) => {
-  const { at, actor, target, queue, reason, address, requestId } = entry;
+  const { at, actor, queue, reason, address, requestId } = entry;
   const changes = diffStates(entry.before, entry.after, entry.action);
   return (
     <>
@@ -45,7 +45,7 @@ const EntryDetails = ({ entry }: { readonly entry: AuditEntry }) => {
         facts={{
           Time: <AbsoluteTime at={at} />,
           Actor: <Actor actor={actor} />,
-          Target: <Target target={target} />,
+          Target: <Target entry={entry} />,
           Queue: queue !== null && <QueueLink queue={queue} />,
           Reason: reason !== null && <IsolatedText text={reason} />,
           Address: address !== null && <span className="untrusted">{address}</span>,

@@ -135,12 +135,13 @@ const visibleOf = async (
 /**
  * Removes what the caller may not see from an entry's `before` or `after` state:
  * - `heldBy` and `pendingIn`, which name the person who held a thread or started an operation.
+ * - `inQueues`, which can name queues that the caller cannot access.
  * - An operation's `sideEffects`, unless the caller has access to every queue.
  * - The whole state if it is about a queue that the caller cannot access, such as a schedule's former queue.
  */
 const toShownState = (state: AuditRecord['before'], caller: Caller): AuditEntry['before'] => {
   if (state === null) return null;
-  const { heldBy: _heldBy, pendingIn: _pendingIn, sideEffects, ...others } = state;
+  const { heldBy: _heldBy, pendingIn: _pendingIn, inQueues: _inQueues, sideEffects, ...others } = state;
   const shown = sideEffects !== undefined && coversEveryQueue(caller) ? { ...others, sideEffects } : others;
   const { queue } = state;
   return typeof queue === 'string' && !coversQueue(caller, queue) ? { queue: hiddenValue } : shown;

@@ -2,18 +2,19 @@
  * Translates the filters of the audit log into the values that the log stores. Users may write actors and targets the
  * way the console and the command line display them.
  */
-import { auditTargetLabels, taskId as taskIdSchema } from '@spool/contracts';
+import { auditTargetLabels, queueName, taskId as taskIdSchema } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
-import { findKeysNamed } from '../../store/access/audit-log.js';
-import { selectOperationsOfTask } from '../../store/operations/operation-tasks.js';
+import type { Mention } from '../../store/access/audit-log.js';
+import { findIdsNamed } from '../../store/access/audit-names.js';
+import { selectOperationsOfTask } from '../../store/access/audited-tasks.js';
 
 /**
  * A search for a task also returns the audit entries of bulk operations that included the task. This limits the number
  * of those operations, because each one costs a statement.
  */
 const mostOperations = 20;
-/** A search by key name covers at most this many API keys with that name. Each key costs a statement. */
-const mostKeys = 20;
+/** A search by name covers at most this many API keys or operators with that name. Each costs a statement. */
+const mostNamed = 20;
 
 /** If the text begins with one of `words` followed by a colon or a space, returns the rest of the text. */
 const idsAfter = (words: readonly string[], text: string): string[] =>
@@ -24,7 +25,7 @@ const idsAfter = (words: readonly string[], text: string): string[] =>
 export const actorsOf = async (sql: Sql, text: string | undefined): Promise<(string | undefined)[]> => {
   if (text === undefined || text === 'system' || text.startsWith('operator:')) return [text];
   const keys = [text, ...idsAfter(['key', 'api-key'], text)];
-  const keyIds = new Set([...keys, ...(await findKeysNamed(sql, keys, mostKeys))]);
+  const keyIds = new Set([...keys, ...(await findIdsNamed(sql, 'api-key', keys, mostNamed))]);
   const operators = text.startsWith('key:') ? [] : [text, ...idsAfter(['operator'], text)];
   return [...operators.map((name) => `operator:${name}`), ...Array.from(keyIds, (id) => `key:${id}`)];
 };
@@ -39,17 +40,30 @@ const storedTargetsOf = (text: string): string[] => {
   ]);
 };
 
-/** Returns the stored targets that a filter can mean. A task id also matches the operations that included the task. */
+/**
+ * Returns the stored targets that a filter can mean, and what other entries may mention. A task id also matches the
+ * operations that included or created the task, and a name matches the keys and operators with that name.
+ */
 export const targetsOf = async (
   sql: Sql,
   text: string | undefined,
-): Promise<{ readonly targets: readonly (string | undefined)[]; readonly taskId?: string }> => {
-  if (text === undefined) return { targets: [text] };
-  const targets = [...new Set(storedTargetsOf(text))];
-  const taskId = targets
-    .flatMap((target) => idsAfter(['task'], target))
-    .find((id) => taskIdSchema.safeParse(id).success);
-  if (taskId === undefined) return { targets };
-  const operations = await selectOperationsOfTask(sql, taskId, mostOperations);
-  return { targets: [...targets, ...operations.map((operation) => `operation:${operation}`)], taskId };
+): Promise<{ readonly targets: readonly (string | undefined)[]; readonly mentions: readonly Mention[] }> => {
+  if (text === undefined) return { targets: [text], mentions: [] };
+  const stored = storedTargetsOf(text);
+  const idsOfType = (type: string): string[] =>
+    stored.flatMap((target) => (target.startsWith(`${type}:`) ? target.slice(type.length + 1) : []));
+  const taskIds = idsOfType('task').filter((id) => taskIdSchema.safeParse(id).success);
+  const queues = idsOfType('queue').filter((name) => queueName.safeParse(name).success);
+  const related = await Promise.all([
+    ...taskIds.map(async (id) =>
+      (await selectOperationsOfTask(sql, id, mostOperations)).map((one) => `operation:${one}`),
+    ),
+    ...(['api-key', 'operator'] as const).map(async (type) =>
+      (await findIdsNamed(sql, type, idsOfType(type), mostNamed)).map((id) => `${type}:${id}`),
+    ),
+  ]);
+  return {
+    targets: [...new Set([...stored, ...related.flat()])],
+    mentions: [...taskIds.map((taskId) => ({ taskId })), ...queues.map((queue) => ({ queue }))],
+  };
 };

@@ -20,15 +20,15 @@ export class AuditService {
     const { rows } = page;
     const before = page.after && { atMs: page.after[0], id: page.after[1] };
     const found = await reads.read(async (sql) => {
-      const { targets, taskId } = await targetsOf(sql, query.target);
+      const { targets, mentions } = await targetsOf(sql, query.target);
       const actors = await actorsOf(sql, query.actor);
       return await Promise.all(
         actors.flatMap((actor) => {
           const selection = { ...query, actor, before, rows };
-          const ofTargets = targets.map((target) => selectAudit(sql, { ...selection, target }));
-          return taskId === undefined
-            ? ofTargets
-            : [...ofTargets, selectAuditMentions(sql, taskId, selection)];
+          return [
+            ...targets.map((target) => selectAudit(sql, { ...selection, target })),
+            ...mentions.map((mention) => selectAuditMentions(sql, mention, selection)),
+          ];
         }),
       );
     });

@@ -184,7 +184,7 @@ export class SessionsService {
         if (!(await replaceToken(sql, hashSecret(token), hashSecret(newOwnToken)))) throw sessionEnded();
         recordAudit(sql, audit, {
           target: { type: 'operator', id: operator.id },
-          after: { passwordChanged: true, sessionsEnded },
+          after: { username, passwordChanged: true, sessionsEnded },
         });
       });
     });

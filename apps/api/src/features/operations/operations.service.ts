@@ -34,7 +34,7 @@ import { Cursors, idValue, numberValue } from '../../shared/cursor.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { groupsWithRootCauses } from '../../store/dead-tasks/death-errors.js';
-import { recordAudit } from '../../store/access/audit-log.js';
+import { auditedQueuesOf, recordAudit } from '../../store/access/audit-log.js';
 import { eraseFinalTasks, listAsErased } from '../../store/operations/final-tasks.js';
 import {
   addCoveredQueues,
@@ -361,21 +361,30 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
   await rivals?.exclude(record);
   await markOperationChanged(sql, id);
   if (action === 'erase') await noteErasure(sql, selection.queueIds);
-  recordCreation(sql, audit, record);
+  await recordCreation(sql, audit, record);
   return await toVisibleResponse(sql, record, caller);
 };
 
-const recordCreation = (sql: Sql, audit: AuditContext, record: OperationRecord): void => {
+/** The queues of an operation's tasks, by which the audit log finds its entries. */
+const queuesOfOperation = async (sql: Sql, { id, filter, total }: OperationRecord) => {
+  const names = total === 0 ? [] : ((await readCoveredQueues(sql, [id])).get(id) ?? []);
+  const { queue, listed } = auditedQueuesOf(names.filter((name) => name !== noQueueName));
+  return { queue: filter.queue ?? queue, listed };
+};
+
+const recordCreation = async (sql: Sql, audit: AuditContext, record: OperationRecord): Promise<void> => {
   const { id, action, filter, parameters, reason, total, ratePerSecond, canary } = record;
   const ids = filter.ids?.slice(0, limits.auditIds);
+  const { queue, listed } = await queuesOfOperation(sql, record);
   recordAudit(sql, audit, {
     target: { type: 'operation', id },
     // A bulk action has the same name in the audit log as the equivalent call for one task or thread.
     action: actionTraits[action].audit,
-    queue: filter.queue ?? null,
+    queue,
     reason,
     after: {
       action,
+      ...listed,
       filter: { ...toFilterResponse(filter), ...(ids && { ids }) },
       ...toParametersResponse(parameters),
       total,
@@ -504,11 +513,12 @@ const commandIn = async (
   if (command === 'undo' && before.undo !== 'running') after.undoPlace = null;
   storeOperation(sql, after);
   await markOperationChanged(sql, id);
+  const { queue, listed } = await queuesOfOperation(sql, before);
   recordAudit(sql, audit, {
     target: { type: 'operation', id },
-    queue: before.filter.queue ?? null,
+    queue,
     before: { state: before.state, undo: before.undo },
-    after: { state: after.state, undo: after.undo, ...group },
+    after: { state: after.state, undo: after.undo, ...group, ...listed },
   });
   return await toVisibleResponse(sql, after, audit.caller);
 };

@@ -10,6 +10,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { pruneCommitMarkers, pruneJustOldMarkers } from '../../database/server/commit-markers.js';
 import { idsOf } from '../../shared/collections.js';
 import { pruneAudit } from '../../store/access/audit-log.js';
+import { pruneAuditedTasks } from '../../store/access/audited-tasks.js';
 import { pruneAwaitedOutcomes } from '../../store/tasks/awaited-outcomes.js';
 import { pruneChangeMarks } from '../../store/events/changes.js';
 import { deletedQueuesOfCounters, removeCounters } from '../../store/queues/counters.js';
@@ -244,6 +245,7 @@ export class PruneHousekeeping implements Job {
       pruneSignInAttempts,
       pruneKnownAddresses,
       (sql, limit) => pruneAudit(sql, this.config.auditRetentionDays, limit),
+      (sql, limit) => pruneAuditedTasks(sql, this.config.auditRetentionDays, limit),
     ];
   }
 

@@ -159,10 +159,7 @@ export class SchedulesService {
       const payload = await refusals.of('/task/payload', () =>
         this.restorePayload(configuration.task.payload, stored),
       );
-      isPayloadKept =
-        before !== null &&
-        payload !== undefined &&
-        isDeepStrictEqual(parseExact(payload), parseExact(stored));
+      isPayloadKept = before !== null && payload !== undefined && isSamePayload(payload, stored);
     }
     return {
       issues: refusals.issues,
@@ -195,7 +192,10 @@ export class SchedulesService {
       target: { type: 'schedule', id: name },
       queue: queue.name,
       before: before === null ? null : auditedOf(before.queue, before.record),
-      after: auditedOf(queue.name, { ...pause, configuration: stored }),
+      after: {
+        ...auditedOf(queue.name, { ...pause, configuration: stored }),
+        ...(before !== null && !isSamePayload(payload, original) && { payloadChanged: true }),
+      },
     });
   }
 
@@ -443,6 +443,9 @@ const configurationOut = ({ specs, startAt, endAt, ...rest }: StoredScheduleConf
   startAt: isoTimeOrNull(startAt),
   endAt: isoTimeOrNull(endAt),
 });
+
+const isSamePayload = (left: string, right: string): boolean =>
+  isDeepStrictEqual(parseExact(left), parseExact(right));
 
 const auditedOf = (
   queue: string,

@@ -6,7 +6,7 @@ import { sqlTime } from '../../shared/time.js';
 import { BytesTextColumn, EntityRows, JsonColumn, TimeColumn } from '../tasks/columns.js';
 import { bytesOrNull } from '../sql/column-values.js';
 import { idValues } from '../sql/key-lists.js';
-import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
+import { anyOf, type Condition, valuesOf, whereOf } from '../sql/statements.js';
 
 type State = Readonly<Record<string, unknown>>;
 
@@ -118,17 +118,23 @@ export const recordAudit = (
   ]);
 };
 
+/** The `queue` of an entry about these queues. If there are several, `after` lists them as `inQueues`. */
+export const auditedQueuesOf = (queues: Iterable<string>) => {
+  const names = [...new Set(queues)].sort();
+  return {
+    queue: names.length === 1 ? (names[0] ?? null) : null,
+    listed: names.length > 1 ? { inQueues: names } : {},
+  };
+};
+
 /** A change of tasks to record. */
 export interface AuditedTaskAction extends Pick<AuditedAction, 'reason' | 'before' | 'after'> {
   readonly ids: readonly string[];
-  /** The queues of the tasks. The entry names a queue only if all tasks are in that queue. */
+  /** The queues of the tasks. */
   readonly queues: Iterable<string>;
 }
 
-/**
- * Writes one audit entry for a change to several tasks, with the task count and the first 100 ids. Does nothing if
- * `ids` is empty.
- */
+/** Writes one audit entry for a change to several tasks, with their number and ids. Does nothing if `ids` is empty. */
 export const recordAuditOfTasks = (
   sql: Sql,
   context: AuditContext,
@@ -136,13 +142,13 @@ export const recordAuditOfTasks = (
 ): void => {
   const [id = null] = ids;
   if (id === null) return;
-  const [queue = null, ...others] = new Set(queues);
+  const { queue, listed } = auditedQueuesOf(queues);
   recordAudit(sql, context, {
     target: { type: 'task', id: ids.length === 1 ? id : null },
-    queue: others.length === 0 ? queue : null,
+    queue,
     reason,
     before: before ?? null,
-    after: { ...after, tasks: ids.length, ids: ids.slice(0, limits.auditIds) },
+    after: { ...after, ...listed, tasks: ids.length, ids: ids.slice(0, limits.auditIds) },
   });
 };
 
@@ -177,54 +183,61 @@ export const selectAudit = async (sql: Sql, selection: AuditSelection): Promise<
   return rows.map(recordOf);
 };
 
-const latestWith = (column: 'target' | 'action', value: string): string => `(
-  SELECT id FROM audit_log FORCE INDEX (audit_log_by_${column}) WHERE ${column} = '${value}'
-  ORDER BY at DESC, id DESC LIMIT ${limits.auditEntriesSearched})`;
-const mayMentionTasks = [
-  latestWith('target', 'task'),
-  latestWith('action', 'thread.resolve'),
-  latestWith('action', 'thread.release'),
-].join(' UNION ALL ');
+/** A task or a queue that an entry can name beside its target. */
+export type Mention = { readonly taskId: string } | { readonly queue: string };
+
+/** The entries of calls on several tasks have no id in their target. */
+const ofSeveralTasks = "a.target = 'task'";
+const ofOperations = "a.target LIKE 'operation:%'";
+
+const contains = (
+  column: 'before_state' | 'after_state',
+  paths: readonly string[],
+  value: string,
+): Condition[] => paths.map((path) => [`JSON_CONTAINS(a.${column}, ?, '$.${path}')`, JSON.stringify(value)]);
+
+/** The ranges of the log that can mention a task or a queue, each with its index. */
+const rangesOf = (mention: Mention): (readonly [index: string, ...conditions: Condition[]])[] => {
+  if ('queue' in mention) {
+    const isNamed = anyOf(contains('after_state', ['inQueues'], mention.queue));
+    return [
+      ['queue', ['a.queue = ? AND CAST(a.queue AS BINARY) = ?', mention.queue, Buffer.from(mention.queue)]],
+      ['target', [`(${ofSeveralTasks} OR ${ofOperations})`], isNamed],
+    ];
+  }
+  const isNamed = anyOf([
+    ...contains('after_state', ['ids', 'newIds', 'newId', 'taskId', 'filter.ids'], mention.taskId),
+    ...contains('before_state', ['deadTaskId'], mention.taskId),
+  ]);
+  return [
+    ['target', [`(${ofSeveralTasks} OR ${ofOperations})`], isNamed],
+    [
+      'action',
+      ["a.action IN ('dead-task.restart', 'thread.resolve', 'thread.release', 'schedule.trigger')"],
+      isNamed,
+    ],
+  ];
+};
 
 /**
- * Finds audit entries that mention a task but have another target. These are calls that changed several tasks, and
- * calls that ended a hold caused by the task's death. The mentioned ids are not indexed, so only the latest entries of
- * each kind are searched.
+ * Finds the entries that mention a task or a queue, whatever their target is. The ids inside an entry have no index, so
+ * this reads every entry of the kinds that can have them.
  */
 export const selectAuditMentions = async (
   sql: Sql,
-  taskId: string,
+  mention: Mention,
   selection: AuditSelection,
 ): Promise<AuditRecord[]> => {
-  const conditions = conditionsOf({ ...selection, target: undefined });
-  const rows = await sql.rows<Record<string, unknown>>(
-    `SELECT /* scan: the latest entries that may name a task */ ${auditRows.select('a')}
-     FROM (${mayMentionTasks}) b STRAIGHT_JOIN audit_log a FORCE INDEX (PRIMARY) ON a.id = b.id
-     WHERE (JSON_CONTAINS(a.after_state, ?, '$.ids') OR JSON_CONTAINS(a.before_state, ?, '$.deadTaskId'))
-       AND ${whereOf(conditions)} ORDER BY a.at DESC, a.id DESC LIMIT ?`,
-    [JSON.stringify(taskId), JSON.stringify(taskId), ...valuesOf(conditions), selection.rows],
-  );
-  return rows.map(recordOf);
-};
-
-const selectKeysByName = `
-  SELECT /* scan: the few keys */ id FROM api_keys WHERE name IN (?) ORDER BY created_at DESC LIMIT ?`;
-const selectRevokedByName = `
-  SELECT /* scan: the latest revocations */ a.target
-  FROM ${latestWith('action', 'api-key.delete')} b STRAIGHT_JOIN audit_log a FORCE INDEX (PRIMARY) ON a.id = b.id
-  WHERE JSON_UNQUOTE(JSON_EXTRACT(a.before_state, '$.name')) IN (?) ORDER BY a.id DESC LIMIT ?`;
-
-/**
- * Returns the ids of the newest API keys with one of these names, including revoked keys. A revoked key has no row, so
- * it is found through the audit entry of its revocation. That entry is the key's last, so it is pruned last.
- */
-export const findKeysNamed = async (sql: Sql, names: readonly string[], most: number): Promise<string[]> => {
-  const [present, revoked] = await Promise.all([
-    sql.rows<{ id: string }>(selectKeysByName, [names, most]),
-    sql.rows<{ target: Buffer }>(selectRevokedByName, [names, most]),
-  ]);
-  const targets = revoked.map(({ target }) => parseTarget(target.toString('utf8')));
-  return [...present, ...targets].flatMap(({ id }) => id ?? []).slice(0, most);
+  const found = rangesOf(mention).map(([index, ...ofRange]) => {
+    const conditions = [...ofRange, ...conditionsOf({ ...selection, target: undefined })];
+    return sql.rows<Record<string, unknown>>(
+      `SELECT /* scan: the entries that may name a task or a queue */ ${auditRows.select('a')}
+       FROM audit_log a FORCE INDEX (audit_log_by_${index})
+       WHERE ${whereOf(conditions)} ORDER BY a.at DESC, a.id DESC LIMIT ?`,
+      [...valuesOf(conditions), selection.rows],
+    );
+  });
+  return (await Promise.all(found)).flat().map(recordOf);
 };
 
 /** The fields of an audit entry that say what was changed and when, without the details. */

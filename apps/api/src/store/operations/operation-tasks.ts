@@ -232,9 +232,6 @@ const selectRestartedFrom = `
   SELECT ${columns}
   FROM ${idTable} j STRAIGHT_JOIN operation_tasks o FORCE INDEX (operation_tasks_by_task) ON o.task_id = j.id
   WHERE o.outcome = ${outcomeNumber.restarted}`;
-const selectOfTask = `
-  SELECT operation_id FROM operation_tasks FORCE INDEX (operation_tasks_by_task)
-  WHERE task_id = ? ORDER BY operation_id DESC LIMIT ?`;
 const queueOfCovered = `STRAIGHT_JOIN operation_queues n FORCE INDEX (PRIMARY)
   ON n.operation_id = o.operation_id AND n.queue_id = o.queue_id`;
 const selectInOrder = `
@@ -350,12 +347,6 @@ export const readRestartedFrom = async (
 ): Promise<Map<string | null, CoveredTask>> => {
   const tasks = await readCovered(sql, selectRestartedFrom, [idList(taskIds)]);
   return new Map(tasks.map((task) => [task.newId, task]));
-};
-
-/** Returns the ids of up to `limit` operations that included the task, newest first. */
-export const selectOperationsOfTask = async (sql: Sql, taskId: string, limit: number): Promise<string[]> => {
-  const rows = await sql.rows<{ operation_id: string | number }>(selectOfTask, [taskId, limit]);
-  return rows.map(({ operation_id: id }) => String(id));
 };
 
 const selectOfTasks = `

@@ -9,6 +9,7 @@ import type {
 import { hasEnded } from '@spool/thread-engine';
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../../database/pipelined-session.js';
+import { keepAuditedTasks } from '../access/audited-tasks.js';
 import { markChanged } from '../events/changes.js';
 import {
   BytesTextColumn,
@@ -278,7 +279,7 @@ export const readCoveredQueues = async (
 };
 
 const selectOldOperation = `
-  SELECT /* scan: the operations of thirty days */ id FROM operations FORCE INDEX (operations_by_attention)
+  SELECT /* scan: the operations of thirty days */ id, finished_at FROM operations FORCE INDEX (operations_by_attention)
   WHERE attention = ${attention.none} AND finished_at < NOW(3) - INTERVAL 30 DAY ORDER BY id LIMIT 1`;
 const deleteSomeTasks = 'DELETE FROM operation_tasks WHERE operation_id = ? ORDER BY place LIMIT ?';
 const deleteRest = [
@@ -292,8 +293,9 @@ const deleteRest = [
  * operation itself once none are left. Returns the number of task and operation rows deleted.
  */
 export const pruneOperations = async (sql: Sql, limit: number): Promise<number> => {
-  const [old] = await sql.rows<{ id: string }>(selectOldOperation);
+  const [old] = await sql.rows<{ id: string; finished_at: Date }>(selectOldOperation);
   if (old === undefined) return 0;
+  await keepAuditedTasks(sql, old, limit);
   const { affectedRows } = await sql.change(deleteSomeTasks, [old.id, limit]);
   if (affectedRows === limit) return affectedRows;
   for (const statement of deleteRest) await sql.change(statement, [old.id]);

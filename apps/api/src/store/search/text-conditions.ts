@@ -1,7 +1,7 @@
 /** SQL conditions for text search. They cannot use an index, so a query that uses them must limit the rows it scans. */
 import { type SearchedText, taskId, type TaskState } from '@spool/contracts';
 import { finishedState } from '../tasks/finished-tasks.js';
-import { type Condition, valuesOf } from '../sql/statements.js';
+import { anyOf, type Condition } from '../sql/statements.js';
 import type { TaskTable } from '../tasks/task-views.js';
 
 /** Compares a column with a searched text. */
@@ -18,11 +18,6 @@ const contains = (text: string): Comparison => matches(`*${text}*`);
 const equals =
   (text: string): Comparison =>
   (column) => [`${column} = ?`, Buffer.from(text, 'utf8')];
-
-const anyOf = (conditions: readonly Condition[]): Condition => [
-  `(${conditions.map(([text]) => text).join(' OR ')})`,
-  ...valuesOf(conditions),
-];
 
 /** Matches stack frames from Java, Node and .NET, from Python (with source lines), and from Go (two lines each). */
 const frameLines = [
@@ -111,6 +106,7 @@ const conditionOf = ({ table, queueName, inError }: Searched, { field, text }: S
       return anyOf([
         ...(taskId.safeParse(text).success ? [['t.id = ?', BigInt(text)] as const] : []),
         ...[...Object.values(names), 't.tags'].map(contains(text)),
+        equals(text)('t.limit_key'),
         inError(text),
         inAnyWorker(table, contains(text)),
       ]);

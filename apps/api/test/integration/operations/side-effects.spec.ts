@@ -146,7 +146,7 @@ describe('The audit history of a task', () => {
     expect(await historyOf(second)).toEqual([]);
   });
 
-  it('has a call that changed several tasks, while that is among the latest such calls', async () => {
+  it('has a call that changed several tasks, however many such calls have followed', async () => {
     const [other = '', id = '', third = ''] = await makeDead(here, await here.makeQueue(), repeat(3));
     await here.restart({ ids: [id, third] });
     expect(await historyOf(id)).toMatchObject([{ action: 'dead-task.restart' }]);
@@ -156,9 +156,7 @@ describe('The audit history of a task', () => {
       byHand(spool, 'INSERT INTO audit_log (at, actor, actor_type, actor_name, action, target) VALUES ?', [
         Array.from({ length }, () => later),
       ]);
-    await add(limits.auditEntriesSearched - 1);
+    await add(2_500);
     expect(await historyOf(id)).toHaveLength(1);
-    await add(1);
-    expect(await historyOf(id)).toEqual([]);
   });
 });
