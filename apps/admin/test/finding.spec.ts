@@ -36,7 +36,7 @@ describe('The search of dead tasks', () => {
 describe('The audit log', () => {
   it('names the operator whose rights have changed, and finds the change by that name', async () => {
     const { body } = await stage.spool.call('POST', '/v1/operators', { username: 'ann', role: 'viewer' });
-    await stage.spool.call('PATCH', `/v1/operators/${body.id}`, { role: 'operator' });
+    await stage.spool.call('PATCH', `/v1/operators/${String(body.id)}`, { role: 'operator' });
     const page = await stage.open('/audit');
     await page.getByLabel('Target (name or id)').fill('ann');
     await expectParameter(page, 'target', 'ann');

@@ -84,11 +84,11 @@ describe('The audit log finds', () => {
     const name = freshName('zoë');
     const { body: operator } = await spool.call('POST', '/v1/operators', { username: name, role: 'viewer' });
     const { body: key } = await spool.call('POST', '/v1/api-keys', { name, scopes: ['read'] });
-    await spool.call('PATCH', `/v1/operators/${operator.id}`, { role: 'operator' });
+    await spool.call('PATCH', `/v1/operators/${String(operator.id)}`, { role: 'operator' });
     const actionsOf = async (target) => (await entriesOf(target)).map(({ action }) => action);
     expect(await actionsOf(name)).toEqual(['operator.update', 'api-key.create', 'operator.create']);
-    await spool.call('DELETE', `/v1/operators/${operator.id}`);
-    await spool.call('DELETE', `/v1/api-keys/${key.id}`);
+    await spool.call('DELETE', `/v1/operators/${String(operator.id)}`);
+    await spool.call('DELETE', `/v1/api-keys/${String(key.id)}`);
     expect(await actionsOf(`operator ${name}`)).toEqual([
       'operator.delete',
       'operator.update',
