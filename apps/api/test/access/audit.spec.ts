@@ -1,13 +1,6 @@
 // @nightly It calls every route.
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import {
-  type AuditEntry,
-  changesSomething,
-  limits,
-  type Problem,
-  type Route,
-  routes,
-} from '@spool/contracts';
+import { type AuditEntry, changesSomething, type Problem, type Route, routes } from '@spool/contracts';
 import type { ApiResponse, Call } from '@spool/test-bed/caller.js';
 import { operatorPassword, signInAdmin, signInNew } from '@spool/test-bed/support/callers.js';
 import { sweepOnce } from '@spool/test-bed/support/eventually.js';

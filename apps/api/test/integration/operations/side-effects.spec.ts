@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { auditEntry, forecast, join as joinSchema, limits, pageOf, routes } from '@spool/contracts';
+import { auditEntry, forecast, join as joinSchema, pageOf, routes } from '@spool/contracts';
 import { byHand } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { makeDead, OperationCalls, type OperationInput } from '@spool/test-bed/support/operation-calls.js';
