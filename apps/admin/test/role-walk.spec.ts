@@ -76,6 +76,7 @@ const restricted = ['Alerts', 'Audit log', 'Create a queue', 'Create an operator
 describe.each([
   { name: 'a viewer', role: 'viewer', queues: ['*'], offered: [] },
   { name: 'an operator of some queues', role: 'operator', queues: ['sh*'], offered: [] },
+  { name: 'an administrator of some queues', role: 'admin', queues: ['sh*'], offered: ['Create a queue'] },
   { name: 'an administrator', role: 'admin', queues: ['*'], offered: restricted },
 ])('$name', ({ name, role, queues, offered }) => {
   it(

@@ -4,7 +4,7 @@ import { until } from '@spool/test-bed/support/eventually.js';
 import { makeDeadTask, takeOne } from '@spool/test-bed/support/picture.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import type { Locator, Page } from 'playwright-core';
-import { setUpConsole, toast } from './support/console.js';
+import { chooseAction, setUpConsole, toast } from './support/console.js';
 import { expectShown } from './support/page-checks.js';
 
 const stage = setUpConsole();
@@ -69,6 +69,21 @@ describe.each([
   });
 });
 
+it('keeps a priority that a colleague has set since', async () => {
+  const { id } = await stage.client.tasks.enqueue(await newQueue(), { payload: 1 });
+  const page = await stage.open(`/tasks/${id}`);
+  await chooseAction(page, 'Prioritize');
+  await page.getByRole('combobox', { name: 'Priority' }).selectOption('1');
+  await button(page, 'Set priority').click();
+  await expectShown(button(page, 'Undo'));
+  await stage.client.tasks.setPriority(id, 2);
+
+  await button(page, 'Undo').click();
+
+  await expectShown(toast(page, 'has changed again since'));
+  expect(await stage.client.tasks.get(id)).toMatchObject({ priority: 2 });
+});
+
 describe('The undo of a restart', () => {
   const undo = async (page: Page): Promise<void> => {
     await button(page, 'Undo').click();
@@ -99,6 +114,21 @@ describe('The undo of a restart', () => {
 
     await expectShown(page.getByText('2 tasks are dead again.'));
     expect((await client.deadTasks.list({ queue })).items).toHaveLength(3);
+  });
+
+  it('does not say that a cancelled task had started', async () => {
+    const { client } = stage;
+    const id = await makeDeadTask(client, await newQueue(), { payload: 1 }, error);
+    const page = await stage.open(`/tasks/${id}`);
+    await button(page, 'Restart').click();
+    await expectShown(toast(page, 'Restarted task'));
+    const ids = [(await client.tasks.get(id)).restartedAs ?? ''];
+    const cancel = await client.operations.create({ action: 'cancel', filter: { ids } });
+    await until('the cancellation', async () => (await client.operations.get(cancel.id)).done === 1);
+
+    await button(page, 'Undo').click();
+
+    await expectShown(toast(page, 'had been cancelled or deleted'));
   });
 
   it('does not say that a deleted task had started', async () => {

@@ -33,23 +33,26 @@ export const EditGuard = () => {
   const answer = useObservable(pendingAnswer);
   useEffect(() => () => pendingAnswer.get()?.(false), []);
   if (answer === null) return null;
+  const isSecret = hasEdits('secret');
   return (
     <Modal
       opened
-      title="Discard your changes?"
+      title={isSecret ? 'Discard the secret?' : 'Discard your changes?'}
       size="xs"
       overlayProps={{ backgroundOpacity: 0.55 }}
       withCloseButton={false}
       zIndex={getDefaultZIndex('popover')}
       onClose={() => answer(false)}
     >
-      <p className="dialog-text">What you entered has not been saved.</p>
+      <p className="dialog-text">
+        {isSecret ? 'It cannot be shown again.' : 'What you entered has not been saved.'}
+      </p>
       <Group justify="flex-end" gap="xs" mt="md">
         <Button variant="default" c="var(--state-dead)" onClick={() => answer(true)}>
           Discard
         </Button>
         <Button data-autofocus onClick={() => answer(false)}>
-          Keep editing
+          {isSecret ? 'Keep it' : 'Keep editing'}
         </Button>
       </Group>
     </Modal>

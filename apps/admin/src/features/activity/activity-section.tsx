@@ -3,11 +3,11 @@ import { limits, type AuditEntry, type Page } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { Fragment, useState } from 'react';
 import { useActivity } from '../../api/access.js';
-import { useMissingPermission } from '../../api/session.js';
 import { Section } from '../../ui/page/page.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import { RelativeTime } from '../../ui/time/time.js';
 import { QueueLink, ThreadLink } from '../addresses/links.js';
+import { useMayOpen } from '../addresses/page-access.js';
 import { PartResult } from '../reads/query-result.js';
 import { detailOf, phraseOf } from './activity-text.js';
 import { Target } from './audit-columns.js';
@@ -113,7 +113,7 @@ export const ActivityList = ({ queue, initialCount }: ActivityListProps) => {
 };
 
 /** Leads an administrator to the audit log. */
-const AuditLink = () => useMissingPermission('admin') === null && <Link to="/audit">Audit log</Link>;
+const AuditLink = () => useMayOpen()('/audit') && <Link to="/audit">Audit log</Link>;
 
 /** What people and programs did to one queue. */
 export const ActivitySection = ({ queue }: { readonly queue: string }) => (

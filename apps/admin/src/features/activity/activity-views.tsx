@@ -1,10 +1,10 @@
 import { Link } from '@tanstack/react-router';
-import { useMissingPermission } from '../../api/session.js';
+import { useMayOpen } from '../addresses/page-access.js';
 import './activity-views.css';
 
-/** Switches between the two views of Activity. Only an administrator may read the audit log. */
+/** Switches between the two views of Activity. Only an administrator of every queue may read the audit log. */
 export const ActivityViews = () =>
-  useMissingPermission('admin') === null && (
+  useMayOpen()('/audit') && (
     <div className="activity-views">
       <Link to="/activity">Latest changes</Link>
       <Link to="/audit">Audit log</Link>

@@ -272,6 +272,8 @@ const SaveForm = ({ filter }: { readonly filter: string }) => {
       <TextInput
         aria-label="Name of the view"
         placeholder="Save this filter as"
+        required
+        pattern=".*\S.*"
         maxLength={limits.labelCharacters}
         value={name}
         error={save.error !== null && describeError(save.error)}

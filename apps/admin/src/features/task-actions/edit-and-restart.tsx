@@ -17,6 +17,7 @@ import { EarlierDeadNotice } from './earlier-dead.js';
 import { Forecast } from './forecast.js';
 import { RestartedTask } from './task-restart.js';
 import '../../ui/page/notice.css';
+import { inConsoleWords } from '../reads/console-words.js';
 import './edit-and-restart.css';
 
 const payloadOf = ({ payload }: TaskDetail): string => JsonText.from(payload).format(2);
@@ -107,7 +108,7 @@ const PayloadForm = ({ task, isDeleted, onDone }: PayloadFormProps) => {
         <>
           {outcome !== undefined && outcome.status !== 'ok' && (
             <p className="hold-notice" role="alert">
-              The task was not restarted. {outcome.detail}
+              The task was not restarted. {inConsoleWords(outcome.detail)}
             </p>
           )}
           <EarlierDeadNotice id={id} />

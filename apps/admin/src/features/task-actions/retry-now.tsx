@@ -21,7 +21,7 @@ const RetryMessage = ({ operation: { id, done, total } }: { readonly operation: 
 );
 
 const describeUndo = ({ undone, done }: Operation): string =>
-  `${counted(undone, 'task waits', 'tasks wait')} as before${done === 0 ? '' : `; ${formatCount(done)} had already started`}`;
+  `${counted(undone, 'task waits', 'tasks wait')} as before${done === 0 ? '' : `; ${formatCount(done)} had changed since`}`;
 
 interface RetryNowActionProps extends Pick<ActionButtonProps, 'isHidden' | 'size'> {
   readonly ids: readonly string[];

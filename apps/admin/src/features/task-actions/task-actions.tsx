@@ -4,7 +4,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useCancelOrRestore } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
-import { useDeleteTask, useReschedule, useSetPriority } from '../../api/tasks.js';
+import { useDeleteTask, undoTaskChange, useReschedule, useSetPriority } from '../../api/tasks.js';
 import { ActionMenu } from '../../ui/buttons/action-menu.js';
 import { ActionButton, ConfirmedAction, DialogAction, DialogForm } from '../../ui/buttons/buttons.js';
 import { fromDateField, toDateField } from '../../ui/format.js';
@@ -39,11 +39,11 @@ const ScheduleForm = ({
   const submit = (at: string) =>
     reschedule.run(at, {
       onSuccess: onClose,
-      notify: () =>
+      notify: (changed) =>
         showUndoable({
           message: `Rescheduled task ${id}`,
           undo: async () => {
-            await reschedule.runAsync(scheduledAt);
+            await undoTaskChange(id, { scheduledAt: changed.scheduledAt }, { scheduledAt });
             return `Task ${id} has its previous time again`;
           },
         }),
@@ -108,7 +108,10 @@ export const priorityChoices = Array.from({ length: limits.leastUrgentPriority +
 const PriorityForm = ({ task: { id, priority }, onClose }: TaskProps & { readonly onClose: () => void }) => {
   const [value, setValue] = useState(priority);
   const change = useSetPriority(id);
-  const undo = () => change.runAsync(priority).then(() => `Task ${id} has priority ${priority} again`);
+  const undo = () =>
+    undoTaskChange(id, { priority: value }, { priority }).then(
+      () => `Task ${id} has priority ${priority} again`,
+    );
   const submit = () =>
     change.run(value, {
       onSuccess: onClose,

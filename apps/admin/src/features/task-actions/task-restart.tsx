@@ -28,13 +28,15 @@ import { SideEffectsWarning } from '../operations/side-effects.js';
 import { type NamedTask, taskNameAndId } from '../tasks/task-name.js';
 import { EarlierDeadWarning } from './earlier-dead.js';
 
-const describeUndo = ({ undone, done }: Operation, ids: readonly string[]): string => {
+const describeUndo = ({ undone, done, verified: { deleted } }: Operation, ids: readonly string[]): string => {
   if (ids.length === 1) {
     const [id = ''] = ids;
+    if (deleted === 1) return `The restart of task ${id} had been cancelled or deleted, so nothing changed`;
     return undone === 1 ? `Task ${id} is dead again` : `Task ${id} had already started and stays restarted`;
   }
-  const kept = done === 0 ? '' : `, ${done} had already started`;
-  return `${counted(undone, 'task is', 'tasks are')} dead again${kept}`;
+  const gone = deleted === 0 ? '' : `, ${deleted} had been cancelled or deleted`;
+  const kept = done === deleted ? '' : `, ${done - deleted} had already started`;
+  return `${counted(undone, 'task is', 'tasks are')} dead again${gone}${kept}`;
 };
 
 /** The new id of a restarted task. */

@@ -97,6 +97,7 @@ const similarities: Readonly<Record<OtherDeadTasks['matchedBy'], string>> = {
 
 const OtherDead = ({ operation, allIds }: DeadListProps) => {
   const navigate = useNavigate();
+  const missing = useMissingPermission('operate');
   const { otherDead, filter } = operation;
   if (otherDead === undefined || otherDead.count === 0) return null;
   const { count, heldThreads, ids, groups, matchedBy, oldestDiedAt, isLowerBound } = otherDead;
@@ -115,6 +116,7 @@ const OtherDead = ({ operation, allIds }: DeadListProps) => {
         ) : (
           <ActionButton
             label="Preview their restart"
+            disabledReason={missing}
             onClick={() => void navigate({ to: '/operations/plan', search })}
           />
         )}
