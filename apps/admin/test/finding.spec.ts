@@ -22,8 +22,16 @@ describe('The search of dead tasks', () => {
     await expectShown(rowWith(page, 'Dead tasks', id));
     await expectCount(rowsOf(page, 'Dead tasks'), 1);
     expect(await search.evaluate((input) => input === document.activeElement)).toBe(true);
+  });
+
+  it('still searches the errors for a word that is also a tag', async () => {
+    await makeDead(calls, await calls.makeQueue(), [{}], { error: { message: 'stripe is down' } });
+    await makeDead(calls, await calls.makeQueue(), [{ tags: ['stripe'] }]);
+    const page = await stage.open('/dlq?q=stripe');
+    await expectCount(rowsOf(page, 'Dead tasks'), 2);
     await page.getByRole('link', { name: 'By error' }).click();
-    await expectShown(rowsOf(page, 'Errors').first());
+    await expectParameter(page, 'q', 'stripe');
+    await expectCount(rowsOf(page, 'Errors'), 1);
   });
 
   it('stays with the errors for a word of an error', async () => {

@@ -80,6 +80,26 @@ describe('The audit log finds', () => {
     for (const target of [id, restartedAs]) expect(await restartsOf(`task:${target}`)).toEqual([null]);
   });
 
+  it('a backfill through its task, and the move of a schedule through its old queue', async () => {
+    const [queues, name] = [[await here.makeQueue(), await here.makeQueue()], freshName('schedule')];
+    for (const queue of queues)
+      await spool.call('PUT', `/v1/schedules/${name}`, {
+        queue,
+        specs: [{ cron: '0 0 1 1 *' }],
+        task: { payload: 1 },
+      });
+    expect((await entriesOf(queues[0])).map(({ action }) => action)).toEqual([
+      'schedule.put',
+      'schedule.put',
+      'queue.put',
+    ]);
+    const range = { from: '2025-12-31T00:00:00Z', to: '2026-01-02T00:00:00Z' };
+    const { body } = await spool.call('POST', `/v1/schedules/${name}/backfill`, range);
+    expect(await entriesOf(`task:${String(body.runs[0].taskId)}`)).toMatchObject([
+      { action: 'schedule.backfill' },
+    ]);
+  });
+
   it('an operator and a key by their names, also after their deletion', async () => {
     const name = freshName('zoë');
     const { body: operator } = await spool.call('POST', '/v1/operators', { username: name, role: 'viewer' });

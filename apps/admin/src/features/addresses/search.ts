@@ -104,7 +104,7 @@ const deadTaskSearch = z.object({
 /** Dead tasks, by error or by task; `open` is the id in the panel, `tab` its tab. */
 export const dlqSearch = deadTaskSearch.extend({
   ...taskSearch.shape,
-  view: choice(['tasks']),
+  view: choice(['tasks', 'errors']),
   open: text,
   status: deadTaskGroupStatus.optional().catch(undefined),
   order: deadTaskGroupSort.optional().catch(undefined),

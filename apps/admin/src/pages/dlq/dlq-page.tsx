@@ -150,16 +150,14 @@ const exactMatch = { exact: true } as const;
 
 const ViewSwitch = ({ search }: { readonly search: DlqSearch }) => {
   const { queue } = search;
-  const ofTasks = useWordsOfTasks(search.q, queue);
-  const parts = parseFilter(search.q ?? '').filter(
-    ({ key, value }) => key !== '' || !ofTasks.includes(value),
-  );
-  const q = formatFilter(parts.filter(isPartOfGroups));
+  const q = formatFilter(parseFilter(search.q ?? '').filter(isPartOfGroups));
+  // Without a named view, a word that names tasks would lead back to their list.
+  const view = useWordsOfTasks(search.q, queue).length > 0 ? 'errors' : undefined;
   // The current view keeps its filter. On the page of an error, it leads to the tasks of every error.
   const kept: DlqSearch =
     search.group === undefined ? search : { ...search, group: undefined, view: 'tasks' };
   const views = [
-    { label: 'By error', search: { queue, q }, isCurrent: !showsTaskList(search) },
+    { label: 'By error', search: { queue, q, view }, isCurrent: !showsTaskList(search) },
     { label: 'By task', search: { queue, q: search.q, view: 'tasks' }, isCurrent: showsTaskList(search) },
   ] as const;
   return (
@@ -187,11 +185,17 @@ const addsHistoryEntry = ({ open }: DlqSearch, change: Partial<DlqSearch>): bool
 export const DlqPage = () => {
   const address = route.useSearch();
   const namesTasks = useWordsOfTasks(address.q, address.queue).length > 0;
-  const search: DlqSearch = namesTasks ? { ...address, view: 'tasks' } : address;
+  const search: DlqSearch =
+    namesTasks && address.view === undefined ? { ...address, view: 'tasks' } : address;
   const navigate = route.useNavigate();
   const show = (change: Partial<DlqSearch>) =>
     void navigate({
-      search: (before) => ({ ...before, ...change }),
+      search: (before) => ({
+        ...before,
+        // Each new search decides again whether it lists errors or tasks.
+        ...('q' in change && before.view === 'errors' && { view: undefined }),
+        ...change,
+      }),
       replace: !addsHistoryEntry(search, change),
     });
   if (!showsTaskList(search))

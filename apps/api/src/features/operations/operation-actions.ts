@@ -15,6 +15,7 @@ import { type DeadTaskRecord, lockDead } from '../../store/dead-tasks/dead-tasks
 import { readFinished } from '../../store/tasks/finished-tasks.js';
 import {
   type CoveredTask,
+  findChangedLater,
   noTaskId,
   readProcessedBelow,
   storeUndone,
@@ -214,8 +215,12 @@ const transitionAction = (forward: Transition, backward: Transition): Action => 
     const { changed, failures } = await forward(transaction, pending);
     return { outcomes: [...failures, ...changed.map((covered) => outcomeOf(covered, 'done'))] };
   },
-  undo: async ({ transaction }, done) =>
-    storeUndone(transaction.sql, (await backward(transaction, done)).changed),
+  async undo({ transaction, operation }, done) {
+    // A task can be in the same state again because of somebody else's change, which must stay.
+    const changedLater = await findChangedLater(transaction.sql, operation.id, taskIdsOf(done));
+    const own = done.filter(({ taskId }) => !changedLater.has(taskId));
+    return await storeUndone(transaction.sql, (await backward(transaction, own)).changed);
+  },
 });
 
 type FieldWrite = (

@@ -91,7 +91,12 @@ export class ScheduleRunsService {
         recordAudit(sql, audit, {
           target: { type: 'schedule', id: name },
           queue,
-          after: { from: isoTime(from), to: isoTime(to), runs: fresh.length },
+          after: {
+            from: isoTime(from),
+            to: isoTime(to),
+            runs: fresh.length,
+            ids: fresh.flatMap(({ taskId }) => taskId ?? []),
+          },
         });
       const runs = [...kept, ...fresh].sort((left, right) => left.dueAtMs - right.dueAtMs);
       return {

@@ -190,32 +190,40 @@ export type Mention = { readonly taskId: string } | { readonly queue: string };
 const ofSeveralTasks = "a.target = 'task'";
 const ofOperations = "a.target LIKE 'operation:%'";
 
-const contains = (
+/** Whether one of these members of a state is `value` or lists it. Searching the text first spares most of the parsing. */
+const names = (
   column: 'before_state' | 'after_state',
   paths: readonly string[],
   value: string,
-): Condition[] => paths.map((path) => [`JSON_CONTAINS(a.${column}, ?, '$.${path}')`, JSON.stringify(value)]);
+): Condition => {
+  const json = JSON.stringify(value);
+  const [inMember, ...values] = anyOf(
+    paths.map((path) => [`JSON_CONTAINS(a.${column}, ?, '$.${path}')`, json]),
+  );
+  return [`(LOCATE(?, CAST(a.${column} AS BINARY)) > 0 AND ${inMember})`, Buffer.from(json), ...values];
+};
+
+const actionsNamingTasks = "'thread.resolve', 'thread.release', 'schedule.trigger', 'schedule.backfill'";
 
 /** The ranges of the log that can mention a task or a queue, each with its index. */
 const rangesOf = (mention: Mention): (readonly [index: string, ...conditions: Condition[]])[] => {
+  const ofSeveral: Condition = [`(${ofSeveralTasks} OR ${ofOperations})`];
   if ('queue' in mention) {
-    const isNamed = anyOf(contains('after_state', ['inQueues'], mention.queue));
+    const { queue } = mention;
     return [
-      ['queue', ['a.queue = ? AND CAST(a.queue AS BINARY) = ?', mention.queue, Buffer.from(mention.queue)]],
-      ['target', [`(${ofSeveralTasks} OR ${ofOperations})`], isNamed],
+      ['queue', ['a.queue = ? AND CAST(a.queue AS BINARY) = ?', queue, Buffer.from(queue)]],
+      ['target', ofSeveral, names('after_state', ['inQueues'], queue)],
+      ['action', ["a.action IN ('schedule.put', 'schedule.patch')"], names('before_state', ['queue'], queue)],
     ];
   }
   const isNamed = anyOf([
-    ...contains('after_state', ['ids', 'newIds', 'newId', 'taskId', 'filter.ids'], mention.taskId),
-    ...contains('before_state', ['deadTaskId'], mention.taskId),
+    names('after_state', ['ids', 'newIds', 'newId', 'taskId', 'filter.ids'], mention.taskId),
+    names('before_state', ['deadTaskId'], mention.taskId),
   ]);
   return [
-    ['target', [`(${ofSeveralTasks} OR ${ofOperations})`], isNamed],
-    [
-      'action',
-      ["a.action IN ('dead-task.restart', 'thread.resolve', 'thread.release', 'schedule.trigger')"],
-      isNamed,
-    ],
+    ['target', ofSeveral, isNamed],
+    ['target', ["a.target LIKE 'task:%' AND a.action = 'dead-task.restart'"], isNamed],
+    ['action', [`a.action IN (${actionsNamingTasks})`], isNamed],
   ];
 };
 

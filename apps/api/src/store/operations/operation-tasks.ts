@@ -352,6 +352,20 @@ export const readRestartedFrom = async (
 const selectOfTasks = `
   SELECT o.operation_id AS operation, o.place, o.task_id
   FROM ${idTable} j STRAIGHT_JOIN operation_tasks o FORCE INDEX (operation_tasks_by_task) ON o.task_id = j.id`;
+const selectChangedLater = `${selectOfTasks}
+  STRAIGHT_JOIN operations later FORCE INDEX (PRIMARY) ON later.id = o.operation_id
+  WHERE o.operation_id > ? AND o.outcome = ${outcomeNumber.done} AND later.action IN ('cancel', 'restore')`;
+
+/** Returns the ids of the given tasks that a later operation has cancelled or restored, and has not undone. */
+export const findChangedLater = async (
+  sql: Sql,
+  operationId: string,
+  taskIds: readonly string[],
+): Promise<Set<string>> => {
+  const rows = await sql.rows<{ task_id: string }>(selectChangedLater, [idList(taskIds), operationId]);
+  return new Set(rows.map((row) => row.task_id));
+};
+
 const selectPendingOfTasks = `${selectOfTasks} WHERE o.operation_id = ? AND o.outcome = ${outcomeNumber.pending}`;
 const clearTexts = `
   UPDATE ${rowTable({ operation: 'BIGINT', place: 'INT' })} j

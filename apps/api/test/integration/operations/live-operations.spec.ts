@@ -412,3 +412,16 @@ describe('An operation on threads (R28)', () => {
     expect((await spool.callWith(key)('POST', `/v1/operations/${held.id}/undo`)).status).toBe(403);
   });
 });
+
+it('The undo of a cancellation keeps a later cancellation of the same task', async () => {
+  const queue = await here.makeQueue();
+  const [kept, other] = await here.enqueueBatch(queue, [{}, {}]);
+  const first = await operations.run({ action: 'cancel', filter: { queue } });
+  for (const action of ['restore', 'cancel'] as const)
+    await operations.run({ action, filter: { ids: [kept.id] } });
+  expect(await operations.undo(first.id)).toMatchObject({ undone: 1 });
+  expect([(await here.task(kept.id)).state, (await here.task(other.id)).state]).toEqual([
+    'CANCELLED',
+    'ENQUEUED',
+  ]);
+});
