@@ -54,6 +54,15 @@ describe('E5: a postponement beyond the expiry', () => {
     });
   });
 
+  it('is counted with the threads that the deaths will hold', async () => {
+    const [queue, scheduledAt] = [await here.makeQueue({ onDeath: 'hold' }), inHours(2)];
+    await here.enqueueBatch(queue, [...repeat(2, { threadId: queue, ttlMs: hourMs }), { ttlMs: hourMs }]);
+    expect(await previewed({ action: 'reschedule', filter: { queue }, scheduledAt })).toMatchObject({
+      expireBeforeDue: { count: 3 },
+      heldByExpiry: 1,
+    });
+  });
+
   it('is counted by the preview, the forecast and the operation, which name ten tasks', async () => {
     const [queue, scheduledAt] = [await here.makeQueue(), inHours(2)];
     const tasks = await here.enqueueBatch(queue, [
