@@ -11,11 +11,12 @@ import { RouterProvider } from '@tanstack/react-router';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { createQueryClient } from './api/client.js';
+import { repeatCount } from './api/doubts.js';
 import { LiveUpdatesContext, RefreshScheduler, Screen } from './api/live/live-updates.js';
 import { onPayloadWarning } from './api/payload-client.js';
 import { sessionEnd, sessionQuery } from './api/session.js';
 import { createAppRouter } from './app/router.js';
-import { showFailure } from './features/changes/toasts.js';
+import { showFailure, showRepeat } from './features/changes/toasts.js';
 import { Announcements } from './ui/announcements.js';
 import { addMissingBasePath } from './ui/base-path.js';
 import { hasEdits } from './ui/forms/unsaved-edits.js';
@@ -33,6 +34,7 @@ const queryClient = createQueryClient(() => {
 });
 const router = createAppRouter(queryClient);
 const scheduler = new RefreshScheduler(new Screen(queryClient));
+repeatCount.subscribe(showRepeat);
 onPayloadWarning((message) => showFailure('Check what Spool has stored', new Error(message)));
 
 const root = document.getElementById('root');

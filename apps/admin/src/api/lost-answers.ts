@@ -8,7 +8,7 @@ import {
 } from '@spool/client';
 import { changesSomething, routes, type ChangingRoute, type Route } from '@spool/contracts';
 import { serverNowMs } from '../ui/time/clock.js';
-import { Doubts, nameOfChange } from './doubts.js';
+import { Doubts, nameOfChange, reportRepeat } from './doubts.js';
 import { placeOf, type OutcomePlace } from './outcome-places.js';
 
 /** A change may have been made, or not. */
@@ -20,6 +20,8 @@ export class UnknownOutcome extends Error {
     readonly place: OutcomePlace,
     /** The name under which the call is remembered for its repeat. */
     readonly callName?: string,
+    /** Spool's refusal of the repeat, which the first try may have caused. */
+    readonly refusal?: SpoolProblem,
   ) {
     super(`The outcome is unknown. ${explanation} Check ${place.name}.`);
   }
@@ -80,21 +82,22 @@ const isGone = (route: ChangingRoute, { code }: SpoolProblem): boolean =>
 /** Whether the refusal of a repeat is true of the first call too. Else the first call may be what has caused it. */
 const isDefinite = (route: ChangingRoute, call: Call, { code, status }: SpoolProblem): boolean => {
   if (code === 'unexpected_answer') return false;
-  if (conditionOf(call) !== undefined) return status === 400;
+  if (conditionOf(call) !== undefined || settingRoutes.has(route)) return status === 400;
   return (
     (route.takesIdempotencyKey === true || route.method === 'DELETE') && [400, 404, 409].includes(status)
   );
 };
 
+const refusalOf = (error: unknown): SpoolProblem | undefined =>
+  error instanceof SpoolProblem && !isLost(error) ? error : undefined;
+
 const explain = (error: unknown): string => {
+  if (refusalOf(error) !== undefined)
+    return 'Spool may have made the change at the first try, and refused the second.';
   const lost = 'Spool has not confirmed the change, but may have made it.';
-  if (isLost(error) || !(error instanceof SpoolProblem))
-    return error instanceof SpoolProblem && error.status >= 400
-      ? lost
-      : `${lost} If your sign-in at a gateway has ended, reload the page.`;
-  if (error.code === 'precondition_failed' || error.code === 'idempotency_key_reused')
-    return 'Spool refused the second try, probably because it had made the change at the first.';
-  return `Spool may have made the change at the first try. It refused the second: ${error.detail}`;
+  return error instanceof SpoolProblem && error.status >= 400
+    ? lost
+    : `${lost} If your sign-in at a gateway has ended, reload the page.`;
 };
 
 const repeatDelaysMs = [200, 1_000];
@@ -106,6 +109,12 @@ const pause = (delayMs: number) => new Promise((resolve) => void setTimeout(reso
 /** The idempotency keys of the calls without an answer, also of those whose route takes none. */
 const unanswered = new Doubts<string>();
 
+/** A deletion may have removed what an unanswered call had created, such as an API key, whose replay would be useless. */
+const endCreationsBeside = ({ url }: Call): void => {
+  const start = nameOfChange('POST', url.slice(0, url.lastIndexOf('/'))).slice(0, -1);
+  for (const [name] of unanswered.entries()) if (name.startsWith(start)) unanswered.delete(name);
+};
+
 /**
  * Repeats a change without an answer if that is harmless, and otherwise rejects with {@link UnknownOutcome}. An equal
  * call counts as its repeat, and gets the same idempotency key.
@@ -115,7 +124,10 @@ export const repeatLostChanges: CallMiddleware = async <Result>(call: Call, next
   if (route === undefined) return await next();
   // A save raises the version, so it is also in the way of a later save with other values.
   const name = nameOfChange(call.method, call.url, conditionOf(call) ?? call.body);
-  const key = unanswered.get(name) ?? newKey();
+  const earlierKey = unanswered.get(name);
+  const key = earlierKey ?? newKey();
+  // `runOperation` reports the repeat of an operation, because it may find that the change has been reverted since.
+  const isReplay = earlierKey !== undefined && route.takesIdempotencyKey && route !== routes.createOperation;
   if (route.takesIdempotencyKey) call.headers['idempotency-key'] = key;
   const isHarmless = route.takesIdempotencyKey ?? (route.method === 'DELETE' || settingRoutes.has(route));
   const startedAtMs = performance.now();
@@ -123,6 +135,8 @@ export const repeatLostChanges: CallMiddleware = async <Result>(call: Call, next
     try {
       const result = await next();
       unanswered.delete(name);
+      if (isReplay) reportRepeat();
+      if (route.method === 'DELETE') endCreationsBeside(call);
       return result;
     } catch (error) {
       if (isLost(error)) unanswered.set(name, key);
@@ -138,7 +152,7 @@ export const repeatLostChanges: CallMiddleware = async <Result>(call: Call, next
       const delayMs = repeatDelaysMs[repeats];
       const hasTime = repeats === 0 || performance.now() - startedAtMs < patienceMs;
       if (!isHarmless || !isLost(error) || delayMs === undefined || !hasTime)
-        throw new UnknownOutcome(explain(error), placeOf(call), name);
+        throw new UnknownOutcome(explain(error), placeOf(call), name, refusalOf(error));
       await pause(delayMs);
     }
   }
@@ -148,44 +162,77 @@ interface FindableChange<Result> {
   /** The values that tell this change from others. */
   readonly name: readonly unknown[];
   readonly send: () => Promise<Result>;
+  /** Reads, before the first try, a state that the change will alter. */
+  readonly readMark?: () => Promise<string>;
   /** Reads the result; undefined if Spool does not show the change. `sinceMs` is a time just before the first try. */
-  readonly find: (sinceMs: number) => Promise<Result | undefined>;
+  readonly find: (sinceMs: number, mark: string | undefined) => Promise<Result | undefined>;
 }
 
 /** The console knows the time of the database only roughly. */
 const clockToleranceMs = 2_000;
 
-const unfound = new Doubts<{ readonly sinceMs: number; readonly outcome: UnknownOutcome }>();
+interface Unfound {
+  readonly sinceMs: number;
+  readonly mark: string | undefined;
+  readonly outcome: UnknownOutcome;
+  readonly read: () => Promise<unknown>;
+}
+
+const unfound = new Doubts<Unfound>();
+
+/** Makes the next try of a change a new change. */
+export const endDoubt = (parts: readonly unknown[]): void => {
+  const name = nameOfChange(...parts);
+  const callName = unfound.get(name)?.outcome.callName;
+  unfound.delete(name);
+  if (callName !== undefined) unanswered.delete(callName);
+};
+
+/** Whether Spool shows a try of the same call with other values, such as an earlier save of the same form. */
+const showsOtherTry = async (name: string, { callName }: UnknownOutcome): Promise<boolean> => {
+  for (const [other, { outcome, read }] of unfound.entries())
+    if (other !== name && outcome.callName === callName && (await read()) !== undefined) return true;
+  return false;
+};
 
 /** Sends a change that must not be repeated blindly. After a lost answer, and before a repeat, it looks for the result. */
 export const sendOrFind = async <Result>({
   name: parts,
   send,
+  readMark,
   find,
 }: FindableChange<Result>): Promise<Result> => {
   const name = nameOfChange(...parts);
   const before = unfound.get(name);
   const sinceMs = before?.sinceMs ?? serverNowMs() - clockToleranceMs;
+  const mark = before?.mark ?? (await readMark?.());
   const look = async (outcome: UnknownOutcome): Promise<Result | undefined> => {
-    unfound.set(name, { sinceMs, outcome });
-    const found = await find(sinceMs).catch((failure: unknown) => {
-      if (failure instanceof SpoolProblem && failure.code.endsWith('not_found')) return undefined;
-      throw outcome;
-    });
-    if (found === undefined) return undefined;
-    unfound.delete(name);
-    if (outcome.callName !== undefined) unanswered.delete(outcome.callName);
+    const read = () =>
+      find(sinceMs, mark).catch((failure: unknown) => {
+        if (failure instanceof SpoolProblem && failure.code.endsWith('not_found')) return undefined;
+        throw outcome;
+      });
+    unfound.set(name, { sinceMs, mark, outcome, read });
+    const found = await read();
+    if (found !== undefined) endDoubt(parts);
     return found;
   };
   const earlier = before === undefined ? undefined : await look(before.outcome);
-  if (earlier !== undefined) return earlier;
+  if (earlier !== undefined) {
+    reportRepeat();
+    return earlier;
+  }
   try {
     const result = await send();
     unfound.delete(name);
     return result;
   } catch (error) {
-    const found = error instanceof UnknownOutcome ? await look(error) : undefined;
-    if (found === undefined) throw error;
-    return found;
+    if (!(error instanceof UnknownOutcome)) throw error;
+    const found = await look(error);
+    if (found !== undefined) return found;
+    if (error.refusal === undefined || (await showsOtherTry(name, error))) throw error;
+    // Spool shows no try of this tab, so none of them has caused the refusal.
+    endDoubt(parts);
+    throw error.refusal;
   }
 };

@@ -11,12 +11,13 @@ import {
 import { useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { z } from 'zod';
 import { client, idOf, useChange, type Reasoned } from './client.js';
-import { Doubts, nameOfChange } from './doubts.js';
+import { Doubts, nameOfChange, reportRepeat } from './doubts.js';
 import { findEarlierDead } from './earlier-dead.js';
 import { pageSize, useLiveList } from './live/live-list.js';
 import type { LiveScope } from './live/live-updates.js';
-import { sendOrFind, UnknownOutcome } from './lost-answers.js';
+import { endDoubt, sendOrFind, UnknownOutcome } from './lost-answers.js';
 import { placeOfOperation } from './outcome-places.js';
+import { isTaskGone } from './stored-changes.js';
 
 /** The request that previews or creates an operation. */
 export type NewOperation = Omit<z.input<typeof routes.createOperation.body>, 'dryRun'>;
@@ -95,62 +96,54 @@ export const useFreshPreview = (operation: NewOperation) =>
     meta: { isLive: false },
   });
 
-/** Creates an operation, which runs on the server. Resolves to null if it would select more than its `maxCount`. */
-export const useCreateOperation = () =>
-  useChange((operation: NewOperation) => {
-    // The operator has seen the preview of this filter. The client would refuse its unset members in a final action.
-    const members = Object.entries(operation.filter).filter(([, value]) => value !== undefined);
-    return createConfirmed(client.operations, { ...operation, filter: Object.fromEntries(members) });
-  });
-
 export type OperationCommand = 'pause' | 'resume' | 'cancel' | 'undo';
 
-/** A second resume could skip the canary, so it is not sent blindly. */
-const resumeOnce = (id: string): Promise<Operation> =>
+/** Sends a command whose repeat would go one step further. Any progress since the first try counts as its effect. */
+const advanceOnce = (
+  id: string,
+  name: readonly unknown[],
+  progressIn: (operation: OperationDetail) => string,
+  send: () => Promise<Operation>,
+): Promise<Operation> =>
   sendOrFind({
-    name: ['resume operation', id],
-    send: () => client.operations.resume(id),
-    find: async () => {
+    name,
+    send,
+    readMark: async () => progressIn(await client.operations.get(id)),
+    find: async (_, before) => {
       const operation = await client.operations.get(id);
-      return operation.state === 'running' || operation.state === 'completed' ? operation : undefined;
+      return progressIn(operation) === before ? undefined : operation;
     },
   });
 
 export const useOperationCommand = (id: string) =>
-  useChange((command: OperationCommand) =>
-    command === 'resume' ? resumeOnce(id) : client.operations[command](id),
-  );
+  useChange(async (command: OperationCommand) => {
+    const resume = ['resume operation', id];
+    // A second resume could skip the canary.
+    if (command === 'resume')
+      return await advanceOnce(
+        id,
+        resume,
+        ({ state, done }) => `${state} ${done}`,
+        () => client.operations.resume(id),
+      );
+    const operation = await client.operations[command](id);
+    endDoubt(resume);
+    return operation;
+  });
 
 const progressOf = ({ groups }: OperationDetail, group: string): string => {
   const { state, canaries = [] } = groups?.find((one) => one.group === group) ?? {};
   return JSON.stringify([state, canaries.map(({ id, newId }) => [id, newId])]);
 };
 
-/** The progress that an error had before a resume whose outcome is unknown. */
-const progressBefore = new Doubts<string>();
-
 /** A second resume of an error would try further tasks. */
-const resumeGroupOnce = async (
-  id: string,
-  group: string,
-  request: OperationGroupRequest,
-): Promise<Operation> => {
-  const name = ['resume error', id, group, request];
-  const key = nameOfChange(...name);
-  const before = progressBefore.get(key) ?? progressOf(await client.operations.get(id), group);
-  progressBefore.delete(key);
-  return await sendOrFind({
-    name,
-    send: () => client.operations.resumeGroup(id, group, request),
-    find: async () => {
-      const operation = await client.operations.get(id);
-      return progressOf(operation, group) === before ? undefined : operation;
-    },
-  }).catch((error: unknown) => {
-    if (error instanceof UnknownOutcome) progressBefore.set(key, before);
-    throw error;
-  });
-};
+const resumeGroupOnce = (id: string, group: string, request: OperationGroupRequest): Promise<Operation> =>
+  advanceOnce(
+    id,
+    ['resume error', id, group, request],
+    (operation) => progressOf(operation, group),
+    () => client.operations.resumeGroup(id, group, request),
+  );
 
 export const useResumeGroup = (id: string, group: string) =>
   useChange((request: OperationGroupRequest) => resumeGroupOnce(id, group, request));
@@ -201,25 +194,73 @@ const pollWhile = async (
 /** The operations whose outcome is unknown, by their request. Null if not even the creation was confirmed. */
 const unfinished = new Doubts<Operation | null>();
 
-/** The repeat of such a request skips its checks, which would find the effects of the first try. */
-const isRepeat = (request: NewOperation): boolean => unfinished.get(nameOfChange(request)) !== undefined;
+/** Whether an operation has been undone since, or the task that it cancelled or restored has changed back. */
+const isReverted = async ({ action, filter: { ids = [] } }: NewOperation, id: string): Promise<boolean> => {
+  const { undo, state } = await client.operations.get(id);
+  if (undo !== null) return true;
+  const [taskId] = ids;
+  const isToggle = action === 'cancel' || action === 'restore';
+  if (!isToggle || state !== 'completed' || taskId === undefined || ids.length > 1) return false;
+  if (await isTaskGone(taskId)) return false;
+  return ((await client.tasks.get(taskId)).state === 'CANCELLED') !== (action === 'cancel');
+};
 
-/** Creates an operation and follows it. After an unknown outcome, the same request follows the same operation. */
+interface OperationSteps<Result> {
+  /** Resolves to a result if the operation must not be created. A repeat skips it: it would find the first try's effects. */
+  readonly check?: () => Promise<Result | undefined>;
+  readonly create?: () => Promise<Operation>;
+  readonly follow: (created: Operation) => Promise<Result>;
+}
+
+/**
+ * Creates an operation and follows it. After an unknown outcome, the same request follows the same operation, unless
+ * that has been reverted since.
+ */
 const runOperation = async <Result>(
   request: NewOperation,
-  follow: (created: Operation) => Promise<Result>,
+  steps: OperationSteps<Result>,
 ): Promise<Result> => {
+  const { check, create = () => client.operations.create(request), follow } = steps;
   const name = nameOfChange(request);
-  let created = unfinished.get(name) ?? null;
+  const earlier = unfinished.get(name);
+  const objection = earlier === undefined ? await check?.() : undefined;
+  if (objection !== undefined) return objection;
+  let created = earlier ?? null;
   unfinished.delete(name);
   try {
-    created ??= await client.operations.create(request);
-    return await follow(created);
+    created ??= await create();
+    const { id } = created;
+    const result = await follow(created);
+    if (earlier === undefined) return result;
+    const isOutdated = await isReverted(request, id).catch(() => {
+      throw unfollowed(id);
+    });
+    if (!isOutdated) {
+      reportRepeat();
+      return result;
+    }
   } catch (error) {
     if (error instanceof UnknownOutcome) unfinished.set(name, created);
     throw error;
   }
+  return await runOperation(request, steps);
 };
+
+/** Creates an operation, which runs on the server. Resolves to null if it would select more than its `maxCount`. */
+export const useCreateOperation = () =>
+  useChange((operation: NewOperation) => {
+    // The operator has seen the preview of this filter. The client would refuse its unset members in a final action.
+    const members = Object.entries(operation.filter).filter(([, value]) => value !== undefined);
+    const request = { ...operation, filter: Object.fromEntries(members) };
+    const tooMany = new Error('The operation would select more than its preview showed.');
+    return runOperation(request, {
+      create: async () => (await createConfirmed(client.operations, request)) ?? Promise.reject(tooMany),
+      follow: (created) => Promise.resolve(created),
+    }).catch((error: unknown) => {
+      if (error === tooMany) return null;
+      throw error;
+    });
+  });
 
 /** The restart of selected tasks. It is an operation, so that it is audited and can be undone. */
 export interface RestartResult {
@@ -268,12 +309,14 @@ const findWarnings = async (ids: readonly string[]): Promise<OperationPreview | 
 
 /** Restarts selected dead tasks as new arrivals (R9). When there is something to ask, nothing is restarted. */
 export const useRestartTasks = () =>
-  useChange(
-    async ({ ids, earlier, ...reason }: RestartRequest): Promise<RestartResult | OperationPreview> => {
-      const request: NewOperation = { action: 'restart', filter: { ids: [...ids] }, ...reason };
-      const warnings = earlier === 'ask' && !isRepeat(request) ? await findWarnings(ids) : null;
-      return warnings ?? (await runOperation(request, (created) => followRestart(ids, created)));
-    },
+  useChange(({ ids, earlier, ...reason }: RestartRequest) =>
+    runOperation<RestartResult | OperationPreview>(
+      { action: 'restart', filter: { ids: [...ids] }, ...reason },
+      {
+        check: async () => (earlier === 'ask' ? ((await findWarnings(ids)) ?? undefined) : undefined),
+        follow: (created) => followRestart(ids, created),
+      },
+    ),
   );
 
 /**
@@ -290,8 +333,10 @@ export const useRestartRest = ({ id, ratePerSecond, canary, canaryPerGroup }: Op
       canaryPerGroup: ids.length > size ? size : undefined,
       reason: `Follows operation ${id}`,
     };
-    if (!isRepeat(request) && (await findWarnings(ids)) !== null) return null;
-    return await runOperation(request, (created) => Promise.resolve(created));
+    return await runOperation<Operation | null>(request, {
+      check: async () => ((await findWarnings(ids)) === null ? undefined : null),
+      follow: (created) => Promise.resolve(created),
+    });
   });
 
 /** Undoes an operation for the tasks that have not changed since; resolves when that is done. */
@@ -305,21 +350,28 @@ export const undoOperation = async (id: string): Promise<Operation> =>
 export const useRetryNow = () =>
   useChange(async (ids: readonly string[]) => {
     const request: NewOperation = { action: 'retry-now', filter: { ids: [...ids] } };
-    if (!isRepeat(request) && (await findEarlierDead(ids, 'retry-now')) !== null) return null;
-    return await runOperation(request, (created) => {
-      if (created.total === 0) throw new Error('The selected tasks are no longer waiting for a retry.');
-      return pollWhile(created, ({ state }) => state === 'running');
+    return await runOperation<Operation | null>(request, {
+      check: async () => ((await findEarlierDead(ids, 'retry-now')) === null ? undefined : null),
+      follow: (created) => {
+        if (created.total === 0) throw new Error('The selected tasks are no longer waiting for a retry.');
+        return pollWhile(created, ({ state }) => state === 'running');
+      },
     });
   });
 
 /** Cancels or restores one task (R26); resolves when that is done. */
 export const useCancelOrRestore = (id: string) =>
   useChange((action: 'cancel' | 'restore') =>
-    runOperation({ action, filter: { ids: [id] } }, async (created) => {
-      const { state, done } = await pollWhile(created, (operation) => operation.state === 'running');
-      if (done > 0) return;
-      throw state === 'running'
-        ? new UnknownOutcome('The operation is still running.', placeOfOperation(created.id))
-        : new Error('The state of the task has changed in the meantime.');
-    }),
+    runOperation(
+      { action, filter: { ids: [id] } },
+      {
+        follow: async (created) => {
+          const { state, done } = await pollWhile(created, (operation) => operation.state === 'running');
+          if (done > 0) return;
+          throw state === 'running'
+            ? new UnknownOutcome('The operation is still running.', placeOfOperation(created.id))
+            : new Error('The state of the task has changed in the meantime.');
+        },
+      },
+    ),
   );

@@ -3,6 +3,7 @@ import { queryOptions, useQuery, useQueryClient, type QueryClient } from '@tanst
 import { observable } from '../ui/observable.js';
 import { client, errorOf, idOf, isSignedOut, useAction, useChange } from './client.js';
 import { useLiveList } from './live/live-list.js';
+import { UnknownOutcome } from './lost-answers.js';
 
 const sessionStaleMs = 60_000;
 
@@ -18,6 +19,9 @@ export const sessionQuery = queryOptions({
 
 /** How the last session of this tab ended. It is `locked` if it ended during an edit, which the tab still holds. */
 export const sessionEnd = observable<'signed-out' | 'ended' | 'locked' | null>(null);
+
+/** Whether a change of the password has no answer. The change ends the session, and its answer carries the next one. */
+export const isPasswordInDoubt = observable(false);
 
 export const useSession = () => useQuery(sessionQuery);
 
@@ -57,7 +61,10 @@ export const useSignIn = () => {
   return useAction({
     mutationFn: (credentials: { readonly username: string; readonly password: string }) =>
       client.session.signIn(credentials).then(confirmSession),
-    onSuccess: (session) => queryClient.setQueryData(sessionQuery.queryKey, session),
+    onSuccess: (session) => {
+      isPasswordInDoubt.set(false);
+      queryClient.setQueryData(sessionQuery.queryKey, session);
+    },
   });
 };
 
@@ -114,6 +121,15 @@ export const useEndSession = (id: string) => useChange(() => client.sessions.del
 
 /** Changes the operator's own password. */
 export const useChangePassword = () =>
-  useChange((change: Parameters<typeof client.session.changePassword>[0]) =>
-    client.session.changePassword(change),
-  );
+  useChange(async (change: Parameters<typeof client.session.changePassword>[0]) => {
+    const wasInDoubt = isPasswordInDoubt.get();
+    // A read can find the session ended before this call has timed out.
+    isPasswordInDoubt.set(true);
+    try {
+      await client.session.changePassword(change);
+      isPasswordInDoubt.set(false);
+    } catch (error) {
+      isPasswordInDoubt.set(wasInDoubt || error instanceof UnknownOutcome);
+      throw error;
+    }
+  });

@@ -19,6 +19,17 @@ export const showSuccess = (message: ReactNode): void => {
   notifications.show({ message: visibleNode(message), autoClose: toastMs, ...toastFrame });
 };
 
+/** Says that a click has made no change beyond that of an earlier try, whose outcome was unknown. */
+export const showRepeat = (): void => {
+  notifications.show({
+    id: 'repeat',
+    message: 'This counted as a repeat of your earlier try. Nothing was done a second time.',
+    autoClose: undoToastMs,
+    color: 'var(--state-paused)',
+    ...toastFrame,
+  });
+};
+
 /** Shows why an action failed, until the operator closes it. `title` is left out if the action may have succeeded. */
 export const showFailure = (title: string, error: Error): void => {
   notifications.show({

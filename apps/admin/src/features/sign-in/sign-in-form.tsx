@@ -3,7 +3,7 @@ import { SpoolProblem } from '@spool/client';
 import type { SignInWays } from '@spool/contracts';
 import { useRouter } from '@tanstack/react-router';
 import { useEffect, useRef, useState } from 'react';
-import { useBeginProviderSignIn, useSignIn, sessionEnd } from '../../api/session.js';
+import { isPasswordInDoubt, useBeginProviderSignIn, useSignIn, sessionEnd } from '../../api/session.js';
 import { withBasePath } from '../../ui/base-path.js';
 import { useObservable } from '../../ui/observable.js';
 import { IsolatedText } from '../../ui/text/text.js';
@@ -83,11 +83,14 @@ interface SignInFormProps {
 
 const Reason = ({ from = '/', editor }: Pick<SignInFormProps, 'from' | 'editor'>) => {
   const end = useObservable(sessionEnd);
+  const isInDoubt = useObservable(isPasswordInDoubt);
   if (end === 'signed-out') return <p>You have signed out.</p>;
   if (end === null) return from !== '/' && <p>You need to sign in to open this page.</p>;
   return (
     <output className="sign-in-reason">
       <strong>Your session has ended.</strong>{' '}
+      {isInDoubt &&
+        'The outcome of your password change is unknown. The new password is probably the valid one. '}
       {editor === undefined ? (
         'Sign in again to return to your page.'
       ) : (
