@@ -138,7 +138,12 @@ describe('The command line: the DLQ and operations', () => {
         code: 0,
         stderr: warning,
       });
-    expect(await cli.run(['dead', 'restart', first])).toMatchObject({ code: 0, stderr: '' });
+    expect(await cli.run(['dead', 'restart', first])).toMatchObject({
+      code: 0,
+      stderr: expect.stringMatching(
+        /^Warning: In 1 thread, later tasks are waiting or running \(1 in [^\n]*\n$/,
+      ),
+    });
   });
 
   it('E5: warns of tasks that expire first, lose their expiry, or run although they have expired', async () => {
