@@ -152,12 +152,12 @@ const ViewSwitch = ({ search }: { readonly search: DlqSearch }) => {
   const { queue } = search;
   const q = formatFilter(parseFilter(search.q ?? '').filter(isPartOfGroups));
   // Without a named view, a word that names tasks would lead back to their list.
-  const view = useWordsOfTasks(search.q, queue).length > 0 ? 'errors' : undefined;
+  const ofErrors = useWordsOfTasks(search.q, queue).length > 0 ? 'errors' : undefined;
   // The current view keeps its filter. On the page of an error, it leads to the tasks of every error.
   const kept: DlqSearch =
     search.group === undefined ? search : { ...search, group: undefined, view: 'tasks' };
   const views = [
-    { label: 'By error', search: { queue, q, view }, isCurrent: !showsTaskList(search) },
+    { label: 'By error', search: { queue, q, view: ofErrors }, isCurrent: !showsTaskList(search) },
     { label: 'By task', search: { queue, q: search.q, view: 'tasks' }, isCurrent: showsTaskList(search) },
   ] as const;
   return (

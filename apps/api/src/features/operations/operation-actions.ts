@@ -219,7 +219,7 @@ const transitionAction = (forward: Transition, backward: Transition): Action => 
     // A task can be in the same state again because of somebody else's change, which must stay.
     const changedLater = await findChangedLater(transaction.sql, operation.id, taskIdsOf(done));
     const own = done.filter(({ taskId }) => !changedLater.has(taskId));
-    return await storeUndone(transaction.sql, (await backward(transaction, own)).changed);
+    return storeUndone(transaction.sql, (await backward(transaction, own)).changed);
   },
 });
 
