@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useCheckedChange } from './checked-change.js';
 import { client, idOf, useChange, useRead } from './client.js';
 import { useLiveList } from './live/live-list.js';
-import { useSession } from './session.js';
+import { administersAll, useSession } from './session.js';
 import { hasValues } from './stored-changes.js';
 
 /** API keys, without their secrets. */
@@ -23,7 +23,7 @@ export const useKeyNames = (): ReadonlyMap<string, string> | undefined => {
         names.set(id, name);
       return names;
     },
-    enabled: session?.permissions.includes('admin') === true && session.queues.includes('*'),
+    enabled: session !== undefined && administersAll(session),
     staleTime: keyNamesStaleMs,
     meta: { changes: [] },
   }).data;

@@ -31,6 +31,18 @@ export const useMissingPermission = (permission: Permission): string | null =>
     ? null
     : `This needs the permission “${permission}”.`;
 
+/** Whether the operator may read the audit log, and manage alerts, operators and API keys. */
+export const administersAll = ({ permissions, queues }: Session): boolean =>
+  permissions.includes('admin') && queues.includes('*');
+
+/** The reason to disable what only an administrator of every queue may do; null for such an administrator. */
+export const useMissingAdministration = (): string | null => {
+  const missing = useMissingPermission('admin');
+  const session = useSession().data;
+  if (session !== undefined && administersAll(session)) return null;
+  return missing ?? 'This needs an administrator of every queue.';
+};
+
 /** Without a response the form offers the password; submitting it then shows the error. */
 const passwordOnly: SignInWays = { local: true, provider: null };
 

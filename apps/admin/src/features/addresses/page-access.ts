@@ -1,10 +1,6 @@
 /** Which pages an operator may open. The console offers no way to the others, and the server checks again. */
 import type { Session } from '@spool/contracts';
-import { useSession } from '../../api/session.js';
-
-/** Whether the operator may read the audit log, and manage alerts, operators and API keys. */
-const administersAll = ({ permissions, queues }: Session): boolean =>
-  permissions.includes('admin') && queues.includes('*');
+import { administersAll, useSession } from '../../api/session.js';
 
 /** The preview of a bulk action needs the same permission as its start. */
 const operates = ({ permissions }: Session): boolean => permissions.includes('operate');

@@ -19,7 +19,7 @@ import {
   useOperator,
   useOperators,
 } from '../../api/access.js';
-import { useSession } from '../../api/session.js';
+import { useMissingAdministration, useSession } from '../../api/session.js';
 import type { SettingsSearch } from '../../features/addresses/search.js';
 import { CreateSecretPanel, PanelForm, SecretDialog } from '../../features/changes/form-panel.js';
 import { useSchemaForm } from '../../features/changes/schema-form.js';
@@ -27,7 +27,6 @@ import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { queuePatternsText, type FieldProps, QueuesField } from '../../features/queues/queues-field.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { QueryResult } from '../../features/reads/query-result.js';
-import { useMissingAdministration } from '../../features/sign-in/administrator.js';
 import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
 import { afterSave } from '../../ui/forms/unsaved-edits.js';
 import { Facts, PageActions, Section, SidePanel } from '../../ui/page/page.js';

@@ -75,7 +75,7 @@ export const hasFailed = <Ended extends Outcome>(
 export const settledTokenOf = (change: Change): string | null =>
   hasFailed(change) && !change.failure.lapsed ? (change.task.lease?.token ?? null) : null;
 
-/** An outcome as responses name it. A lease never ends with any other deletion than that of a superseded task. */
+/** The name of an attempt's outcome in responses. An attempt ends in a deletion only if its task is superseded (D2). */
 export const endOfLease = <Kind extends Outcome['kind']>({ kind }: { readonly kind: Kind }) =>
   kind === 'deleted' ? 'cancelled' : (kind as Exclude<Kind, 'deleted'>);
 
