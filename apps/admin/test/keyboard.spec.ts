@@ -16,6 +16,8 @@ const rowOf = (page: Page, id = '') =>
 
 const use = async (control: Locator, key?: string): Promise<void> => {
   await walkTo(control, key);
+  // Unlike a click, a key does not wait for its control. Undo, for one, is disabled until a task has been restarted.
+  await expectShown(control.and(control.page().locator(':not([aria-disabled=true])')));
   await control.page().keyboard.press('Enter');
 };
 
