@@ -68,6 +68,7 @@ export const formatValue = (value: number, unit: Unit): string => {
   switch (unit) {
     case 'tasks/s':
     case 'calls/s':
+    case 'per second':
     case 'per task':
       return Number(value.toPrecision(3)).toLocaleString('en');
     case 'ms':

@@ -7,6 +7,7 @@ export type Unit =
   | 'tasks'
   | 'calls'
   | 'calls/s'
+  | 'per second'
   | 'µs/task'
   | 'per task'
   | '% of a core'

@@ -123,6 +123,17 @@ const readStatus = async (url: string): Promise<Map<string, number>> => {
   }
 };
 
+/** Starts to count the statements of all clients of MariaDB or MySQL; returns a function that reads their rate. */
+export const startStatementRate = async (url: string): Promise<() => Promise<Reading>> => {
+  const count = async (): Promise<number> => (await readStatus(url)).get(counters.statements) ?? 0;
+  const [before, startedAtMs] = [await count(), performance.now()];
+  return async () => ({
+    metric: 'statements',
+    unit: 'per second',
+    value: (((await count()) - before) * 1_000) / (performance.now() - startedAtMs),
+  });
+};
+
 /**
  * Starts to count what a side sends to MariaDB or MySQL; returns a function that reads the counts for each of so many
  * tasks. Peers are left out: they close their connections, and the counts with them, before their run ends.

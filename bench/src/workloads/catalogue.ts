@@ -30,6 +30,7 @@ import { pushInManyQueues, requestsInManyQueues } from './many-queues.js';
 import { callsInThreads, callsWithoutThreads } from './ordinary-calls.js';
 import { plainRequests } from './plain-requests.js';
 import { queueSettings } from './queue-settings.js';
+import { replicaAtRest } from './replica-at-rest.js';
 import { snapshotInThreads, snapshotWithKeys } from './snapshot.js';
 import { steadyLoad } from './steady-load.js';
 import { freeTasks, hotThread, lapses, threads } from './throughput.js';
@@ -71,6 +72,7 @@ export const workloads = {
   'snapshot-in-threads': onSpool(snapshotInThreads),
   'plain-requests': runnable(plainRequests, openRestSide),
   'empty-queues': onSpool(emptyQueues),
+  'replica-at-rest': onSpool(replicaAtRest),
   libraries: onSpool(libraries),
   'requests-in-many-queues': onSpool(requestsInManyQueues),
   'settings-in-many-queues': onSpool(queueSettings({ queueCount: 64, replicas: 1 })),

@@ -13,13 +13,12 @@ export const stopJobs = async (
 ): Promise<() => void> => {
   const scheduler = app.get(JobScheduler);
   const jobs = only.length === 0 ? app.get<Job[]>(JOBS) : only.map((job) => app.get(job));
-  const start = scheduler['start'].bind(scheduler);
-  scheduler['start'] = (job) => {
-    if (!jobs.includes(job)) start(job);
-  };
+  const mayStart = scheduler['mayStart'].bind(scheduler);
+  scheduler['mayStart'] = (job) => !jobs.includes(job) && mayStart(job);
+  await scheduler['workCheck'].finish();
   await Promise.all(jobs.flatMap((job) => scheduler['running'].get(job) ?? []));
   return () => {
-    scheduler['start'] = start;
+    scheduler['mayStart'] = mayStart;
   };
 };
 

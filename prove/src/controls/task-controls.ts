@@ -237,8 +237,8 @@ export const taskControls: readonly Control[] = [
       edits: [
         api(
           'store/leases/leases.js',
-          'WHERE l.expires_at <= NOW(3) AND',
-          'WHERE l.expires_at <= NOW(3) + INTERVAL 900000 MICROSECOND AND',
+          '(leases_by_expiry) WHERE l.expires_at <= NOW(3)',
+          '(leases_by_expiry) WHERE l.expires_at <= NOW(3) + INTERVAL 900000 MICROSECOND',
         ),
       ],
     }),

@@ -63,7 +63,12 @@ export class LeaseGrace implements OnApplicationBootstrap {
   async requireCommitWithin(ageMs: number): Promise<void> {
     if (this.grace.lengthMs === 0 || performance.now() - this.grace.committedAtMs < ageMs) return;
     this.probe ??= this.database
-      .write(async (sql) => new CommitMarker().write(sql))
+      .writeWithoutWaking(async (sql) => {
+        // A marker that does not say which queues it wakes would make every poller read all its queues.
+        const marker = new CommitMarker();
+        marker.wakesOnly(() => []);
+        marker.write(sql);
+      })
       .finally(() => (this.probe = null));
     await this.probe;
   }

@@ -42,6 +42,8 @@ export const times = {
   promptHangUpMs: 100,
   /** How often the poller reads some of the idle queues again, although no commit has named them. */
   recheckRoundMs: 1_000,
+  /** How long jobs wait for the shared check for work, before each looks for its work by itself. */
+  workCheckMs: 10,
 };
 
 export type CancelTimer = () => void;

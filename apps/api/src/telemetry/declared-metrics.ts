@@ -227,7 +227,7 @@ export const metricsOfReplica = {
   spool_job_duration_seconds: {
     type: 'histogram',
     labels: ['name'],
-    help: 'The time that each run of a background job took.',
+    help: 'The time that each run of a background job took. Most jobs run only while they have work.',
   },
   spool_job_failures_total: {
     type: 'counter',

@@ -59,7 +59,7 @@ describe('Metrics', () => {
     const scrape = await scrapeWith(spool.call);
     expect(scrape.value('spool_transaction_callers_count', { kind: 'settle' })).toBeGreaterThanOrEqual(2);
     expect(scrape.value('spool_transaction_duration_seconds_sum', { kind: 'enqueue' })).toBeGreaterThan(0);
-    expect(scrape.value('spool_job_duration_seconds_count', { name: 'expire-leases' })).toBeGreaterThan(0);
+    expect(scrape.value('spool_job_duration_seconds_count', { name: 'reserve-shards' })).toBeGreaterThan(0);
     expect(scrape.value('spool_job_failures_total', { name: 'expire-leases' })).toBe(0);
     expect(scrape.value('spool_reconciliation_repairs_total', { kind: 'wrong_head' })).toBe(0);
     const main = { pool: 'main' };

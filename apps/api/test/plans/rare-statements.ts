@@ -2,6 +2,7 @@
 import { sampleOf } from '@spool/test-bed/support/statement-recorder.js';
 import type { Sample } from '@spool/test-bed/support/statement-samples.js';
 import type { Sql } from '../../src/database/pipelined-session.js';
+import { pruningsOf } from '../../src/features/retention/prune.job.js';
 import { findSealedIdToken } from '../../src/store/access/sessions.js';
 import { insertProviderSignIn } from '../../src/store/access/sign-ins.js';
 import { renewLease, settleMessage, storeWorking } from '../../src/store/alerts/alert-channels.js';
@@ -39,6 +40,7 @@ const sendAll = async (sql: Sql): Promise<void> => {
     [method]: (text, parameters) => sql[method](text, parameters).then(() => response),
   });
 
+  for (const [prune] of pruningsOf(400)) await prune(sql, 1_000);
   await findSealedIdToken(sql, Buffer.alloc(32, 1));
   await insertProviderSignIn({ ...sql, manager: { insert: () => undefined } }, Buffer.alloc(32, 1), {});
   renewLease(sql, channel, 1_000);

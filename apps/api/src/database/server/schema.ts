@@ -24,7 +24,6 @@ export interface Schema {
 const showMigrations = `SHOW TABLES LIKE 'migrations'`;
 const showFloor = `SHOW TABLES LIKE 'schema_floor'`;
 const selectMigrations = 'SELECT /* scan: every migration */ name FROM migrations ORDER BY timestamp, id';
-const selectFloor = 'SELECT floor FROM schema_floor WHERE id = 1';
 
 const known = migrations.map((migration) => new migration().name);
 
@@ -37,16 +36,17 @@ const readApplied = async (sql: Sql): Promise<string[]> => {
   return (await sql.rows<{ name: string }>(selectMigrations)).map(({ name }) => name);
 };
 
-const readFloor = async (sql: Sql): Promise<number> => {
-  const [row] = await sql.rows<{ floor: string | number }>(selectFloor);
-  return Number(row?.floor ?? 0);
-};
+/** The row of the schema floor, if the floor is above this version. */
+export const higherFloor = ['FROM schema_floor WHERE id = 1 AND floor > ?', newestKnown] as const;
 
 /**
  * Whether this version is too old to serve. The schema floor is the timestamp of a migration that every replica must
  * know. The table `schema_floor` must exist.
  */
-export const isBelowFloor = async (sql: Sql): Promise<boolean> => (await readFloor(sql)) > newestKnown;
+export const isBelowFloor = async (sql: Sql): Promise<boolean> => {
+  const [from, ...values] = higherFloor;
+  return (await sql.rows(`SELECT floor ${from}`, values)).length > 0;
+};
 
 /** Reads which migrations the database has, and whether this version may serve with it. */
 export const readSchema = async (sql: Sql): Promise<Schema> => {

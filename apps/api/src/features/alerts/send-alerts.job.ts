@@ -8,6 +8,7 @@ import type { Keyring } from '../../shared/keyring.js';
 import { withDeadline } from '../../shared/time.js';
 import {
   type ChannelRecord,
+  fromChannels,
   leaseMessage,
   listChannels,
   lockChannel,
@@ -19,6 +20,7 @@ import {
   storeChannelState,
 } from '../../store/alerts/alert-channels.js';
 import { listSilences } from '../../store/alerts/alert-silences.js';
+import type { RowSet } from '../../store/sql/row-sets.js';
 import { alertsOf, type Findings } from './alerts.js';
 import { ifReadable, noteUnreadable, openChannel } from './channel-secrets.js';
 import type { AlertMessage } from './message.js';
@@ -55,7 +57,7 @@ const needsCheck = ({ checkedAtMs, nowMs }: ChannelRecord, { gapMs }: Pace): boo
 
 /**
  * Composes and delivers alert messages. A message is committed together with the channel's state while the channel's
- * row is locked, so only one replica composes each message. Without channels, a run only reads an empty table.
+ * row is locked, so only one replica composes each message.
  */
 export class SendAlerts implements Job {
   readonly name = 'send-alerts';
@@ -63,6 +65,10 @@ export class SendAlerts implements Job {
   private readonly gaps = new PauseGaps();
 
   constructor(private readonly service: AlertDependencies) {}
+
+  workCondition(): RowSet[] {
+    return [[fromChannels]];
+  }
 
   async run(): Promise<void> {
     const { database, keyring, pace } = this.service;

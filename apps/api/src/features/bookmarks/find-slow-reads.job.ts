@@ -77,6 +77,16 @@ export class FindSlowReads implements Job {
     this.reads = metrics.counter('spool_bookmarked_reads_total');
   }
 
+  workCondition(): boolean {
+    return (
+      this.transactions.bookmarks.reads +
+        this.candidates.size +
+        this.timings.size +
+        this.busiestQueues().length >
+      0
+    );
+  }
+
   async run(): Promise<void> {
     const { bookmarks } = this.transactions;
     this.reads.inc(bookmarks.reads);

@@ -48,6 +48,10 @@ export class MoveBookmarks implements Job {
     private readonly transactions: TaskTransactions,
   ) {}
 
+  workCondition(): boolean {
+    return this.transactions.bookmarks.byQueue.size > 0;
+  }
+
   async run(): Promise<void> {
     for (const [queueId, bookmark] of this.transactions.bookmarks.byQueue) {
       await this.move({ queueId }, bookmark);

@@ -4,7 +4,14 @@ import type { Job } from '../../scheduler/job-scheduler.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { fingerprintOf } from '../../shared/error-fingerprint.js';
-import { findUngrouped, groupDead, lockUngrouped } from '../../store/dead-tasks/error-groups.js';
+import {
+  findUngrouped,
+  fromUngrouped,
+  groupDead,
+  lockUngrouped,
+} from '../../store/dead-tasks/error-groups.js';
+import { fromGroupChanges } from '../../store/dead-tasks/error-group-changes.js';
+import type { RowSet } from '../../store/sql/row-sets.js';
 
 /** Transactions are small, because each task may have 40 KiB of text. */
 const tasksPerTransaction = 100;
@@ -22,6 +29,10 @@ export class GroupDeadTasks implements Job {
     private readonly database: Database,
     private readonly folding: ErrorGroupFolding,
   ) {}
+
+  workCondition(): RowSet[] {
+    return [[fromUngrouped], [fromGroupChanges]];
+  }
 
   /** Returns how many tasks got a group. */
   async run(): Promise<number> {

@@ -11,6 +11,7 @@ import { inTurns } from '../../scheduler/turns.js';
 import {
   deleteJoinCounts,
   findCountedJoins,
+  fromCountsAfter,
   type JoinTotals,
   readJoinTotals,
 } from '../../store/joins/join-counts.js';
@@ -23,6 +24,7 @@ import {
 } from '../../store/joins/joins.js';
 import { lockQueuesShared, type QueueRecord } from '../../store/queues/queues.js';
 import { findUntakenJoins } from '../../store/sql/untaken-work.js';
+import type { RowSet } from '../../store/sql/row-sets.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { Metrics } from '../../telemetry/metrics.js';
 
@@ -76,6 +78,10 @@ export class CloseJoins implements Job {
     transactions.onJoinsChanged((ids) => {
       for (const id of ids) this.changedIds.add(id);
     });
+  }
+
+  workCondition(): true | RowSet[] {
+    return this.changedIds.size > 0 || [[fromCountsAfter, 0]];
   }
 
   async run(): Promise<void> {

@@ -4,8 +4,9 @@ import type { Sql } from '../../database/pipelined-session.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { takeTurns, type Turn } from '../../scheduler/turns.js';
 import { deleteJoinTasks } from '../../store/joins/join-tasks.js';
-import { findQueuesWithJoins, lockClosedJoins, removeJoin } from '../../store/joins/joins.js';
+import { findQueuesWithJoins, fromJoins, lockClosedJoins, removeJoin } from '../../store/joins/joins.js';
 import { readQueuesNow } from '../../store/queues/queues.js';
+import type { RowSet } from '../../store/sql/row-sets.js';
 
 const joinsPerTransaction = 100;
 const rowsPerTransaction = 1_000;
@@ -17,6 +18,10 @@ export class PruneJoins implements Job {
   readonly intervalMs = 5_000;
 
   constructor(private readonly database: Database) {}
+
+  workCondition(): RowSet[] {
+    return [[fromJoins]];
+  }
 
   run(): Promise<void> {
     return takeTurns(() => this.findTurns(), this.intervalMs);

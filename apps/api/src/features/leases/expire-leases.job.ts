@@ -7,7 +7,7 @@ import { queueOf } from '../../core/change/changes.js';
 import { failedOutcome } from '../../core/change/failure.js';
 import { countInBreakers } from '../../core/change/breakers.js';
 import { LeaseGrace } from '../../core/lease-grace.js';
-import type { Job } from '../../scheduler/job-scheduler.js';
+import { checkEveryMs, type Job } from '../../scheduler/job-scheduler.js';
 import {
   loadLockedTasks,
   type LockedTask,
@@ -20,8 +20,9 @@ import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import { markPossiblyRun } from '../../store/claim/reservations.js';
 import { pruneHolders } from '../../store/claim/suspects.js';
-import type { LapsedLease } from '../../store/leases/leases.js';
+import { fromLapsed, type LapsedLease } from '../../store/leases/leases.js';
 import { findUntakenLapses } from '../../store/sql/untaken-work.js';
+import type { RowSet } from '../../store/sql/row-sets.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { LapseSearch } from './lapse-search.js';
 
@@ -71,6 +72,11 @@ export class ExpireLeases implements Job {
       findUntaken: (keys) => database.read((sql) => findUntakenLapses(sql, keys)),
       onFailure: ({ taskId }, err) => logger.error({ err, taskId }, 'a lapsed lease could not be expired'),
     });
+  }
+
+  /** A rest would outlast a short interval. And under an old snapshot, only the job's own search is quick. */
+  workCondition(): true | RowSet[] {
+    return this.intervalMs < checkEveryMs || this.search.isSlow || [[fromLapsed]];
   }
 
   /** Expires every lease that has lapsed; returns how many. */

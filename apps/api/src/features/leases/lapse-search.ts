@@ -65,7 +65,7 @@ export class LapseSearch {
     return lapsed;
   }
 
-  private get isSlow(): boolean {
+  get isSlow(): boolean {
     return this.slowSearches >= slow.searches;
   }
 

@@ -2,9 +2,10 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { Logger } from 'pino';
 import { type Config, CONFIG } from '../../config/config.js';
 import { Database } from '../../database/database.js';
-import { isBelowFloor, readSchema } from '../../database/server/schema.js';
+import { higherFloor, isBelowFloor, readSchema } from '../../database/server/schema.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { Shutdown } from '../../shared/shutdown.js';
+import type { RowSet } from '../../store/sql/row-sets.js';
 import { LOGGER } from '../../telemetry/logger.js';
 
 /**
@@ -22,6 +23,10 @@ export class CheckSchema implements Job {
     @Inject(CONFIG) private readonly config: Config,
     @Inject(LOGGER) private readonly logger: Logger,
   ) {}
+
+  workCondition(): RowSet[] {
+    return [higherFloor];
+  }
 
   async run(): Promise<void> {
     if (!(await this.database.read(isBelowFloor))) return;

@@ -10,7 +10,7 @@ import { isDatabaseDown, mayBeTooLarge } from '../../database/database-error.js'
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { SpoolError } from '../../shared/spool-error.js';
-import { attention, findOperations } from '../../store/operations/operations.js';
+import { attention, findOperations, fromNeedingAttention } from '../../store/operations/operations.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { Metrics } from '../../telemetry/metrics.js';
 import {
@@ -103,6 +103,7 @@ export class OperationStepper {
 export class StepOperations implements Job {
   readonly name = 'step-operations';
   readonly intervalMs = 200;
+  readonly workCondition = () => [[fromNeedingAttention] as const];
   /** Where the next page of operations to verify starts, and when that page is due. */
   private verification = { afterId: '0', atMs: 0 };
   /**

@@ -9,16 +9,21 @@ import { mayBeTooLarge } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { pruneCommitMarkers, pruneJustOldMarkers } from '../../database/server/commit-markers.js';
 import { idsOf } from '../../shared/collections.js';
-import { pruneAudit } from '../../store/access/audit-log.js';
-import { pruneAuditedTasks } from '../../store/access/audited-tasks.js';
-import { pruneAwaitedOutcomes } from '../../store/tasks/awaited-outcomes.js';
-import { pruneChangeMarks } from '../../store/events/changes.js';
+import { fromOldAudit, pruneAudit } from '../../store/access/audit-log.js';
+import { fromOldAuditedTasks, pruneAuditedTasks } from '../../store/access/audited-tasks.js';
+import { fromExpiredOutcomes, pruneAwaitedOutcomes } from '../../store/tasks/awaited-outcomes.js';
+import { fromStrayMarks, pruneChangeMarks } from '../../store/events/changes.js';
 import { deletedQueuesOfCounters, removeCounters } from '../../store/queues/counters.js';
 import { deleteDead, lockExpiredDead } from '../../store/dead-tasks/dead-tasks.js';
 import { noteUnquotes } from '../../store/dead-tasks/error-group-changes.js';
-import { pruneDedupKeys } from '../../store/tasks/dedup-keys.js';
-import { pruneDeleted } from '../../store/retention/deleted-tasks.js';
-import { pruneGroupHours, pruneGroups } from '../../store/dead-tasks/error-groups.js';
+import { fromExpiredDedupKeys, pruneDedupKeys } from '../../store/tasks/dedup-keys.js';
+import { fromOldDeleted, pruneDeleted } from '../../store/retention/deleted-tasks.js';
+import {
+  fromOldEmptyGroups,
+  fromOldGroupHours,
+  pruneGroupHours,
+  pruneGroups,
+} from '../../store/dead-tasks/error-groups.js';
 import { deleteFailedAttempts } from '../../store/tasks/failed-attempts.js';
 import {
   deletedQueuesOfFinished,
@@ -27,19 +32,30 @@ import {
   type FinishedState,
   lockExpiredFinished,
 } from '../../store/tasks/finished-tasks.js';
-import { pruneIdempotencyKeys } from '../../store/tasks/idempotency-keys.js';
-import { pruneOverrides, summarizeEndedOverrides } from '../../store/queues/overrides.js';
-import { pruneBuckets } from '../../store/claim/limit-usage.js';
+import { fromExpiredKeys, pruneIdempotencyKeys } from '../../store/tasks/idempotency-keys.js';
+import {
+  fromExpiredOverrides,
+  fromOutdatedQueues,
+  pruneOverrides,
+  summarizeEndedOverrides,
+} from '../../store/queues/overrides.js';
+import { fromExpiredBuckets, pruneBuckets } from '../../store/claim/limit-usage.js';
 import { pruneOperations } from '../../store/operations/operations.js';
 import { pruneStatistics } from '../../store/monitoring/queue-stats.js';
-import { pruneRecentAttempts } from '../../store/monitoring/recent-attempts.js';
+import { fromStrayAttempts, pruneRecentAttempts } from '../../store/monitoring/recent-attempts.js';
 import { listQueuesAfter, type QueueRecord } from '../../store/queues/queues.js';
 import { type EndedBefore, hasAnyEnded } from '../../store/retention/retention.js';
-import { pruneKnownAddresses, pruneSignInAttempts } from '../../store/access/sign-ins.js';
+import {
+  fromOldSignInAttempts,
+  fromUnseenAddresses,
+  pruneKnownAddresses,
+  pruneSignInAttempts,
+} from '../../store/access/sign-ins.js';
 import { readClock } from '../../store/sql/clock.js';
 import { deleteTags, type TaggedTask } from '../../store/tasks/task-tags.js';
-import { pruneWorkerAttempts } from '../../store/leases/worker-attempts.js';
-import { pruneWorkers } from '../../store/leases/workers.js';
+import { fromOldWorkerAttempts, pruneWorkerAttempts } from '../../store/leases/worker-attempts.js';
+import { fromUnseenWorkers, pruneWorkers } from '../../store/leases/workers.js';
+import { type RowSet, withAnyRow } from '../../store/sql/row-sets.js';
 
 const tasksPerTransaction = 500;
 /** One run checks at most this many queues, so that the cost of an idle installation does not grow with its queues. */
@@ -181,6 +197,27 @@ const allOf = (queueId: number, nowMs: number): Expired[] =>
 /** Deletes up to `limit` rows, and returns their number. */
 type Pruning = (sql: Sql, limit: number) => Promise<number>;
 
+/** Each pruning with the rows that it deletes. `days` is the retention of the audit log. */
+export const pruningsOf = (days: number): [Pruning, RowSet][] => [
+  [pruneDedupKeys, [fromExpiredDedupKeys]],
+  [pruneIdempotencyKeys, [fromExpiredKeys]],
+  [pruneAwaitedOutcomes, [fromExpiredOutcomes]],
+  [pruneDeleted, [fromOldDeleted]],
+  [pruneBuckets, [fromExpiredBuckets]],
+  [pruneOverrides, [fromExpiredOverrides]],
+  [summarizeEndedOverrides, [fromOutdatedQueues]],
+  [pruneChangeMarks, [fromStrayMarks]],
+  [pruneWorkers, [fromUnseenWorkers]],
+  [pruneWorkerAttempts, [fromOldWorkerAttempts]],
+  [pruneGroupHours, [fromOldGroupHours]],
+  [pruneGroups, [fromOldEmptyGroups]],
+  [pruneRecentAttempts, [fromStrayAttempts]],
+  [pruneSignInAttempts, [fromOldSignInAttempts]],
+  [pruneKnownAddresses, [fromUnseenAddresses]],
+  [(sql, limit) => pruneAudit(sql, days, limit), [fromOldAudit, days]],
+  [(sql, limit) => pruneAuditedTasks(sql, days, limit), [fromOldAuditedTasks, days]],
+];
+
 const rowsPerTransaction = 1_000;
 /**
  * The time between full scans for old commit markers while a long transaction keeps the database from purging deleted
@@ -201,12 +238,17 @@ export class PruneHousekeeping implements Job {
    */
   readonly intervalMs = 10_000;
   private allMarkersAtMs = 0;
+  private readonly setsByPruning: ReadonlyMap<Pruning, RowSet[]>;
 
   constructor(
     private readonly database: Database,
     private readonly transactions: TaskTransactions,
-    @Inject(CONFIG) private readonly config: Config,
-  ) {}
+    @Inject(CONFIG) config: Config,
+  ) {
+    this.setsByPruning = new Map(
+      pruningsOf(config.auditRetentionDays).map(([prune, rows]) => [prune, [rows]]),
+    );
+  }
 
   /** Prunes everything that is due; returns how many rows. */
   async run(): Promise<number> {
@@ -220,33 +262,19 @@ export class PruneHousekeeping implements Job {
         // `pruneOperations` deletes at most one operation per transaction, so it is repeated until it deletes nothing.
         return rows >= (prune === pruneOperations ? 1 : rowsPerTransaction);
       };
-    await takeTurns(() => new Map(this.prunings().map(turnOf).entries()), this.intervalMs);
+    const findTurns = async () => new Map((await this.findPrunings()).map((prune) => [prune, turnOf(prune)]));
+    await takeTurns(findTurns, this.intervalMs);
     return pruned;
   }
 
-  private prunings(): Pruning[] {
-    return [
-      pruneDedupKeys,
-      pruneIdempotencyKeys,
-      pruneAwaitedOutcomes,
-      pruneDeleted,
-      pruneBuckets,
-      pruneOverrides,
-      summarizeEndedOverrides,
-      pruneChangeMarks,
-      this.pruningOfMarkers(),
-      pruneWorkers,
-      pruneWorkerAttempts,
-      pruneGroupHours,
-      pruneGroups,
-      pruneOperations,
-      pruneStatistics,
-      pruneRecentAttempts,
-      pruneSignInAttempts,
-      pruneKnownAddresses,
-      (sql, limit) => pruneAudit(sql, this.config.auditRetentionDays, limit),
-      (sql, limit) => pruneAuditedTasks(sql, this.config.auditRetentionDays, limit),
-    ];
+  /** Returns the prunings that may have rows to delete. Markers and statistics nearly always have some. */
+  private async findPrunings(): Promise<Pruning[]> {
+    const { setsByPruning } = this;
+    // If one table cannot be read, the others must still be pruned.
+    const due = await this.database
+      .read((sql) => withAnyRow(sql, setsByPruning))
+      .catch(() => setsByPruning.keys());
+    return [...due, this.pruningOfMarkers(), pruneOperations, pruneStatistics];
   }
 
   private pruningOfMarkers(): Pruning {

@@ -6,7 +6,13 @@ import { inTurns } from '../../scheduler/turns.js';
 import { JobBatches } from '../../core/batching/job-batches.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
-import { type DueSchedule, findDueSchedules, firstDue } from '../../store/schedules/schedules.js';
+import {
+  type DueSchedule,
+  findDueSchedules,
+  firstDue,
+  fromSoonDue,
+} from '../../store/schedules/schedules.js';
+import type { RowSet } from '../../store/sql/row-sets.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { payloadBytesAtOnce, runDueSchedules } from './schedule-runs.js';
 
@@ -39,6 +45,10 @@ export class RunSchedules implements Job {
         ),
       onFailure: (scheduleId, err) => logger.error({ err, scheduleId }, 'a schedule could not be run'),
     });
+  }
+
+  workCondition(): RowSet[] {
+    return [[fromSoonDue]];
   }
 
   listenForWork(start: () => void): void {

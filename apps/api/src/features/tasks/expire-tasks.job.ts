@@ -16,10 +16,11 @@ import type { Job } from '../../scheduler/job-scheduler.js';
 import { workOffInTurns } from '../../scheduler/turns.js';
 import { idsOf } from '../../shared/collections.js';
 import { fingerprintOf } from '../../shared/error-fingerprint.js';
-import { deleteChecks, findDueChecks, storeChecks } from '../../store/tasks/expiry-checks.js';
+import { deleteChecks, findDueChecks, fromDueChecks, storeChecks } from '../../store/tasks/expiry-checks.js';
 import { hasReserved } from '../../store/leases/leases.js';
 import { readClock } from '../../store/sql/clock.js';
 import { findUntakenChecks } from '../../store/sql/untaken-work.js';
+import type { RowSet } from '../../store/sql/row-sets.js';
 import { LOGGER } from '../../telemetry/logger.js';
 
 const tasksPerTransaction = 500;
@@ -59,6 +60,10 @@ export class ExpireTasks implements Job {
       findUntaken: (keys) => database.read((sql) => findUntakenChecks(sql, keys)),
       onFailure: ({ id }, error) => this.postpone([id], error),
     });
+  }
+
+  workCondition(): RowSet[] {
+    return [[fromDueChecks]];
   }
 
   run(): Promise<void> {

@@ -68,7 +68,8 @@ const insert = `
   INSERT INTO audit_log (at, actor, actor_type, actor_id, actor_name, action, target, queue, reason, before_state,
     after_state, request_id, address)
   VALUES (NOW(3), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`;
-const deleteOld = 'DELETE FROM audit_log WHERE at < NOW(3) - INTERVAL ? DAY ORDER BY at LIMIT ?';
+export const fromOldAudit = `FROM audit_log WHERE at < NOW(3) - INTERVAL ? DAY ORDER BY at`;
+const deleteOld = `DELETE ${fromOldAudit} LIMIT ?`;
 
 const recordOf = (row: Readonly<Record<string, unknown>>): AuditRecord => {
   const { actorType, actorId, actorName, target, ...rest } = auditRows.entityOf(row);

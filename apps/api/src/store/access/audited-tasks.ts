@@ -49,7 +49,8 @@ export const keepAuditedTasks = async (
     await sql.change(insertAudited, [operation.id, operation.finished_at, JSON.stringify(ids)]);
 };
 
-const deleteOld = 'DELETE FROM audited_tasks WHERE at < NOW(3) - INTERVAL ? DAY ORDER BY at LIMIT ?';
+export const fromOldAuditedTasks = `FROM audited_tasks WHERE at < NOW(3) - INTERVAL ? DAY ORDER BY at`;
+const deleteOld = `DELETE ${fromOldAuditedTasks} LIMIT ?`;
 
 /** Deletes up to `limit` ids of operations that ended more than `days` days ago, and returns the number deleted. */
 export const pruneAuditedTasks = async (sql: Sql, days: number, limit: number): Promise<number> =>

@@ -23,7 +23,8 @@ const selectAttempts = `
   FROM sign_in_attempts WHERE subject IN (?)`;
 const deleteAttempts = 'DELETE FROM sign_in_attempts WHERE subject = ?';
 const takeBack = 'UPDATE sign_in_attempts SET attempts = attempts - 1 WHERE subject IN (?) AND attempts > 0';
-const deleteOld = `DELETE FROM sign_in_attempts WHERE ${isOver} ORDER BY began_at LIMIT ?`;
+export const fromOldSignInAttempts = `FROM sign_in_attempts WHERE ${isOver} ORDER BY began_at`;
+const deleteOld = `DELETE ${fromOldSignInAttempts} LIMIT ?`;
 
 /**
  * Adds one sign-in attempt to each subject's 15-minute window, and returns the new counts. A subject is the user or
@@ -66,8 +67,9 @@ const selectKnown = `
   SELECT 1 FROM known_addresses WHERE subject = ? AND seen_at > NOW(3) - INTERVAL ${knownDays} DAY`;
 const upsertKnown = `
   INSERT INTO known_addresses (subject, seen_at) VALUES (?, NOW(3)) ON DUPLICATE KEY UPDATE seen_at = NOW(3)`;
-const deleteUnseen = `
-  DELETE FROM known_addresses WHERE seen_at <= NOW(3) - INTERVAL ${knownDays} DAY ORDER BY seen_at LIMIT ?`;
+export const fromUnseenAddresses = `
+  FROM known_addresses WHERE seen_at <= NOW(3) - INTERVAL ${knownDays} DAY ORDER BY seen_at`;
+const deleteUnseen = `DELETE ${fromUnseenAddresses} LIMIT ?`;
 
 /**
  * Whether an operator gave the correct password from an address in the last 90 days. `subject` identifies that pair.

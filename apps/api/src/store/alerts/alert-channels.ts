@@ -53,7 +53,8 @@ interface ChannelRow extends SigningRow {
 
 const columns = `name, settings, url, secret, previous_secret, previous_until, checked_at, message_id, attempts,
   retry_at, leased_until, last_sent_at, error, failing_since, NOW(3) AS now`;
-const selectAll = `SELECT /* scan: the few channels */ ${columns} FROM alert_channels ORDER BY name`;
+export const fromChannels = 'FROM alert_channels';
+const selectAll = `SELECT /* scan: the few channels */ ${columns} ${fromChannels} ORDER BY name`;
 const selectOne = `SELECT ${columns} FROM alert_channels WHERE name = ?`;
 const selectFailing = `
   SELECT /* scan: the few channels */ name, error, failing_since FROM alert_channels

@@ -2,7 +2,7 @@ import { type Bucket, wholeQueue } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { textOrNull } from '../sql/column-values.js';
 import { sortedBytes } from '../sql/key-lists.js';
-import { pruningByExpiry } from '../sql/pruning.js';
+import { fromExpired, pruningByExpiry } from '../sql/pruning.js';
 
 const selectBuckets = (queues: number): string => `
   SELECT /* any order */ queue_id, limit_key, missing_tokens, counted_at FROM rate_buckets FORCE INDEX (PRIMARY)
@@ -117,6 +117,7 @@ export const storeBuckets = (sql: Sql, buckets: readonly StoredBucket[]): void =
 
 /** Deletes up to `limit` per-key buckets that have refilled completely, and returns the number deleted. */
 export const pruneBuckets = pruningByExpiry('rate_buckets', 'limit_key');
+export const fromExpiredBuckets = fromExpired('rate_buckets');
 
 /** Deletes the bucket of a deleted queue. */
 export const removeBucket = (sql: Sql, queueId: number): void => sql.defer(deleteQueueBucket, [queueId]);

@@ -55,7 +55,8 @@ const insertUnquotes = `
   INSERT INTO error_group_changes (task_id, died_at, step, times, queue_id)
   SELECT j.id, NOW(3), ${steps.unquote}, 0, j.queue FROM ${rowTable({ id: 'BIGINT', queue: 'BIGINT' })} j
   ON DUPLICATE KEY UPDATE times = 0`;
-const selectAny = 'SELECT 1 FROM error_group_changes WHERE task_id > 0 LIMIT 1';
+export const fromGroupChanges = `FROM error_group_changes WHERE task_id > 0`;
+const selectAny = `SELECT 1 ${fromGroupChanges} LIMIT 1`;
 const lockFold = 'SELECT id FROM error_group_folds WHERE id = 1 FOR UPDATE';
 const selectFirstKeys = `
   SELECT task_id, died_at, step FROM error_group_changes FORCE INDEX (PRIMARY)

@@ -261,12 +261,14 @@ export const storeGroupStatus = async (
 };
 
 /** The hourly rows feed the sparklines, which show one day. */
-const deleteOldHours = `
-  DELETE FROM error_group_hours WHERE hour_at < NOW(3) - INTERVAL 25 HOUR ORDER BY hour_at LIMIT ?`;
+export const fromOldGroupHours = `
+  FROM error_group_hours WHERE hour_at < NOW(3) - INTERVAL 25 HOUR ORDER BY hour_at`;
+const deleteOldHours = `DELETE ${fromOldGroupHours} LIMIT ?`;
 /** An empty group is kept for 30 days after its last death, so that a recurring error can show as a regression. */
-const deleteEmptyGroups = `
-  DELETE FROM error_groups WHERE dead = 0 AND last_seen_at < NOW(3) - INTERVAL 30 DAY
-  ORDER BY last_seen_at LIMIT ?`;
+export const fromOldEmptyGroups = `
+  FROM error_groups WHERE dead = 0 AND last_seen_at < NOW(3) - INTERVAL 30 DAY
+  ORDER BY last_seen_at`;
+const deleteEmptyGroups = `DELETE ${fromOldEmptyGroups} LIMIT ?`;
 
 /** Deletes up to `limit` hourly counts that are too old for the sparklines, and returns the number deleted. */
 export const pruneGroupHours = async (sql: Sql, limit: number): Promise<number> =>
@@ -281,9 +283,10 @@ export interface UngroupedTask extends ErrorTraits {
   readonly id: string;
 }
 
-const selectUngrouped = `
-  SELECT id FROM dead_tasks FORCE INDEX (dead_tasks_by_group)
-  WHERE error_group IS NULL ORDER BY died_at DESC, id DESC LIMIT ?`;
+export const fromUngrouped = `
+  FROM dead_tasks FORCE INDEX (dead_tasks_by_group)
+  WHERE error_group IS NULL ORDER BY died_at DESC, id DESC`;
+const selectUngrouped = `SELECT id ${fromUngrouped} LIMIT ?`;
 const lockUngroupedById = `
   SELECT d.id, d.error_type AS type, d.error_message AS message,
     COALESCE((SELECT q.name FROM queues q WHERE q.id = d.queue_id), '') AS queue,

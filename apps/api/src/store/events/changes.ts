@@ -64,9 +64,10 @@ export const markChanged = async (sql: Sql, kind: ChangeKind, queueIds: Iterable
   if (sorted.length > 0) await sql.change(upsertMarks, [sorted.map((id) => [kind, id, 1])]);
 };
 
-const selectStrayMarks = `
-  SELECT /* scan: a few rows per queue */ m.kind, m.queue_id FROM change_marks m
-  LEFT JOIN queues q ON q.id = m.queue_id WHERE q.id IS NULL AND m.queue_id > 0 ORDER BY m.kind, m.queue_id LIMIT ?`;
+export const fromStrayMarks = `
+  FROM /* scan: a few rows per queue */ change_marks m
+  LEFT JOIN queues q ON q.id = m.queue_id WHERE q.id IS NULL AND m.queue_id > 0 ORDER BY m.kind, m.queue_id`;
+const selectStrayMarks = `SELECT m.kind, m.queue_id ${fromStrayMarks} LIMIT ?`;
 const deleteMark = 'DELETE FROM change_marks WHERE kind = ? AND queue_id = ?';
 
 /**

@@ -36,9 +36,9 @@ const sumCounts = `
   SELECT /* scan: the shards of each join */ join_id, SUM(live) AS live, SUM(completed) AS completed, SUM(dead) AS dead,
     SUM(removed) AS removed, SUM(in_dlq) AS inDlq
   FROM join_counts FORCE INDEX (PRIMARY) WHERE join_id IN (?) GROUP BY join_id`;
+export const fromCountsAfter = 'FROM join_counts FORCE INDEX (PRIMARY) WHERE join_id > ?';
 const selectCounted = `
-  SELECT /* scan: the shards of each join */ DISTINCT join_id FROM join_counts FORCE INDEX (PRIMARY)
-  WHERE join_id > ? ORDER BY join_id LIMIT ?`;
+  SELECT /* scan: the shards of each join */ DISTINCT join_id ${fromCountsAfter} ORDER BY join_id LIMIT ?`;
 const deleteOfJoin = 'DELETE /* scan: the shards of one join */ FROM join_counts WHERE join_id = ?';
 
 export const addToJoinCounts = (sql: Sql, shard: number, { byJoin }: JoinDelta): void => {

@@ -62,7 +62,8 @@ const selectOpenOfQueue = `
 const selectWaiting = `
   SELECT ${columns} FROM (SELECT ${columns} FROM joins FORCE INDEX (joins_by_state) WHERE state = 'open' ORDER BY id LIMIT ?) j
   WHERE wait_for_dead = 1`;
-const selectQueuesOfJoins = 'SELECT /* scan: one entry per queue */ DISTINCT queue_id FROM joins';
+export const fromJoins = 'FROM joins';
+const selectQueuesOfJoins = `SELECT /* scan: one entry per queue */ DISTINCT queue_id ${fromJoins}`;
 const selectClosedBefore = `
   SELECT id FROM joins FORCE INDEX (joins_by_end)
   WHERE queue_id = ? AND closed_at < ? ORDER BY closed_at LIMIT ?`;

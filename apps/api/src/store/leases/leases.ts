@@ -109,10 +109,10 @@ const insertReservingRows = `INSERT INTO leases (${insertedColumns}, reserved_id
 const rowOfNewTask = `(${leaseKeyIn('?', insertedAt('?'))}, ${insertedAt('?')}, ?)`;
 const insertRowsOfNewTasks = (count: number): string =>
   `INSERT INTO leases (${insertedColumns}) VALUES ${Array<string>(count).fill(rowOfNewTask).join(', ')}`;
+export const fromLapsed = 'FROM leases l FORCE INDEX (leases_by_expiry) WHERE l.expires_at <= NOW(3)';
 const selectLapsed = `
   SELECT l.task_id, l.queue_id, l.started_at, l.expires_at, l.slot, NOW(3) AS found_at
-  FROM leases l FORCE INDEX (leases_by_expiry)
-  WHERE l.expires_at <= NOW(3) AND l.expires_at >= ? AND (l.expires_at > ? OR l.slot > ?)
+  ${fromLapsed} AND l.expires_at >= ? AND (l.expires_at > ? OR l.slot > ?)
   ORDER BY l.expires_at, l.slot LIMIT ?`;
 
 export const leaseOf = (row: LeaseRow): Lease => ({

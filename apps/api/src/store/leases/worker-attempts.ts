@@ -50,7 +50,9 @@ const selectOfQueue = `(
     FROM worker_attempts FORCE INDEX (PRIMARY)
     WHERE queue_id = ? AND minute_at >= ${keptFrom} ORDER BY minute_at DESC LIMIT ${mostRows}) a
   GROUP BY a.queue_id, a.worker_id)`;
-const deleteOld = `DELETE FROM worker_attempts WHERE minute_at < ${keptFrom} ORDER BY minute_at LIMIT ?`;
+export const fromOldWorkerAttempts = `
+  FROM worker_attempts WHERE minute_at < ${keptFrom} ORDER BY minute_at`;
+const deleteOld = `DELETE ${fromOldWorkerAttempts} LIMIT ?`;
 
 type Amount = number | string;
 

@@ -54,7 +54,8 @@ const countSeen = `
     UNION
     SELECT queue_id, worker_id FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id IN (?)) s
   GROUP BY s.queue_id`;
-const deleteUnseen = `DELETE FROM workers WHERE last_call_at < NOW(3) - INTERVAL 1 DAY LIMIT ?`;
+export const fromUnseenWorkers = `FROM workers WHERE last_call_at < NOW(3) - INTERVAL 1 DAY`;
+const deleteUnseen = `DELETE ${fromUnseenWorkers} LIMIT ?`;
 
 /** Sets each worker's last call time to now. */
 const recordCalls = async (sql: Sql, calls: readonly WorkerCall[]): Promise<void> => {

@@ -36,9 +36,10 @@ const lockByQueues = `${selectByQueues} FOR UPDATE`;
 const selectAfter = `
   SELECT ${columns} FROM recent_attempts FORCE INDEX (PRIMARY) WHERE queue_id > ? ORDER BY queue_id LIMIT ?`;
 const updateLists = 'UPDATE recent_attempts SET failures = ?, responses = ? WHERE queue_id = ?';
-const selectOrphans = `
-  SELECT /* scan: one row per queue */ r.queue_id FROM recent_attempts r LEFT JOIN queues q ON q.id = r.queue_id
-  WHERE q.id IS NULL ORDER BY r.queue_id LIMIT ?`;
+export const fromStrayAttempts = `
+  FROM /* scan: one row per queue */ recent_attempts r LEFT JOIN queues q ON q.id = r.queue_id
+  WHERE q.id IS NULL ORDER BY r.queue_id`;
+const selectOrphans = `SELECT r.queue_id ${fromStrayAttempts} LIMIT ?`;
 const deleteByQueue = 'DELETE FROM recent_attempts WHERE queue_id = ?';
 
 const summaryOf = (row: SummaryRow): AttemptSummary => ({

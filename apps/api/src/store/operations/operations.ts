@@ -100,6 +100,8 @@ const columns = operationRows.select('o');
 const selectByAttention = `
   SELECT ${columns} FROM operations o FORCE INDEX (operations_by_attention)
   WHERE o.attention = ? AND o.id > ? ORDER BY o.id LIMIT ?`;
+export const fromNeedingAttention = `
+  FROM operations FORCE INDEX (operations_by_attention) WHERE attention > ${attention.none}`;
 const selectAnyByAttention =
   'SELECT 1 FROM operations FORCE INDEX (operations_by_attention) WHERE attention = ? AND id > ? LIMIT 1';
 const insertOne =

@@ -6,7 +6,7 @@ import type { Limit, Overridden, Override, OverridePart } from '@spool/thread-en
 import type { Sql } from '../../database/pipelined-session.js';
 import { textOrNull } from '../sql/column-values.js';
 import { keyValues, sortedBytes } from '../sql/key-lists.js';
-import { pruningByExpiry } from '../sql/pruning.js';
+import { fromExpired, pruningByExpiry } from '../sql/pruning.js';
 import { overriddenNumbers } from './queues.js';
 
 export interface StoredTerms extends OverridePart {
@@ -77,11 +77,11 @@ const countOfQueue = `
   ${fromOverrides} WHERE queue_id = ? AND expires_at > NOW(3)`;
 const updateQueue =
   'UPDATE queues SET overridden = ?, overrides_version = overrides_version + 1, had_limits = 1 WHERE id = ?';
-const selectOutdatedQueues = `
-  SELECT /* scan: one row per queue */ q.id FROM queues q WHERE q.overridden > 0 AND (
+export const fromOutdatedQueues = `
+  FROM /* scan: one row per queue */ queues q WHERE q.overridden > 0 AND (
     SELECT 1 ${fromOverrides} WHERE queue_id = q.id
-      AND IF(q.overridden = ${overriddenNumbers.limits}, limited_until, expires_at) > NOW(3) LIMIT 1) IS NULL
-  ORDER BY q.id`;
+      AND IF(q.overridden = ${overriddenNumbers.limits}, limited_until, expires_at) > NOW(3) LIMIT 1) IS NULL`;
+const selectOutdatedQueues = `SELECT q.id ${fromOutdatedQueues} ORDER BY q.id`;
 const lockFreeQueue = 'SELECT name FROM queues FORCE INDEX (PRIMARY) WHERE id = ? FOR UPDATE SKIP LOCKED';
 const selectPausedLeases = `
   SELECT l.slot FROM leases l FORCE INDEX (PRIMARY)
@@ -198,6 +198,7 @@ export const summarizeOverrides = async (sql: Sql, queueId: number): Promise<num
 
 /** Deletes up to `limit` overrides that have ended; returns how many. */
 export const pruneOverrides = pruningByExpiry('overrides', 'limit_key');
+export const fromExpiredOverrides = fromExpired('overrides');
 
 /**
  * Finds the queues that are still flagged as having overrides that have since ended, and corrects the flag

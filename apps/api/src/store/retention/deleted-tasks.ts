@@ -29,8 +29,9 @@ const selectGone = `
 const selectSince = `
   SELECT 1 FROM deleted_tasks FORCE INDEX (deleted_tasks_by_queue) WHERE queue_id = ? AND deleted_at >= ? LIMIT 1`;
 const isOld = `deleted_at < NOW(3) - INTERVAL ${keptSeconds} SECOND`;
-const selectOld = `
-  SELECT task_id AS id FROM deleted_tasks FORCE INDEX (deleted_tasks_by_age) WHERE ${isOld} ORDER BY deleted_at LIMIT ?`;
+export const fromOldDeleted = `
+  FROM deleted_tasks FORCE INDEX (deleted_tasks_by_age) WHERE ${isOld} ORDER BY deleted_at`;
+const selectOld = `SELECT task_id AS id ${fromOldDeleted} LIMIT ?`;
 const selectOldById = `
   SELECT task_id AS id, queue_id FROM deleted_tasks FORCE INDEX (PRIMARY) WHERE task_id IN (?) AND ${isOld}`;
 const deleteById = `DELETE x FROM ${idTable} j STRAIGHT_JOIN deleted_tasks x FORCE INDEX (PRIMARY) ON x.task_id = j.id`;

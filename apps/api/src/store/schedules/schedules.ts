@@ -132,10 +132,11 @@ const selectNames = `
 const selectNamesOfQueue = `
   SELECT id, name, queue_id FROM schedules FORCE INDEX (schedules_by_queue)
   WHERE queue_id = ? AND name > ? ORDER BY name LIMIT ?`;
+export const fromSoonDue = `
+  FROM schedules s FORCE INDEX (schedules_by_run) WHERE s.run_at <= NOW(3) + INTERVAL 1 SECOND`;
 const selectDue = `
   SELECT s.id, s.queue_id, s.run_at, s.payload_bytes, TIMESTAMPDIFF(MICROSECOND, NOW(3), s.run_at) / 1000 AS wait_ms
-  FROM schedules s FORCE INDEX (schedules_by_run)
-  WHERE s.run_at <= NOW(3) + INTERVAL 1 SECOND AND s.run_at >= ? AND (s.run_at > ? OR s.id > ?)
+  ${fromSoonDue} AND s.run_at >= ? AND (s.run_at > ? OR s.id > ?)
   ORDER BY s.run_at, s.id LIMIT ?`;
 const lockDue = `
   SELECT ${columns} FROM schedules s FORCE INDEX (PRIMARY)

@@ -63,6 +63,10 @@ export type ExpiredRow = ExpiredKey & Readonly<Record<string, unknown>>;
 export const keyRows = (rows: readonly ExpiredKey[]): string =>
   JSON.stringify(rows.map(({ queue_id: queue, bytes }) => ({ queue, hex: bytes.toString('hex') })));
 
+/** The rows that {@link pruningByExpiry} deletes. */
+export const fromExpired = (table: string): string =>
+  `FROM ${table} FORCE INDEX (${table}_by_expiry) WHERE expires_at < NOW(3) ORDER BY expires_at`;
+
 /**
  * Creates a pruning function for a table with the primary key (`queue_id`, `column`). The function deletes up to
  * `limit` expired rows, and returns their number. `renew` gets the locked rows first, and can save a row
@@ -73,9 +77,7 @@ export const pruningByExpiry = (
   column: string,
   renew?: (sql: Sql, expired: readonly ExpiredRow[]) => Promise<void>,
 ): ((sql: Sql, limit: number) => Promise<number>) => {
-  const selectExpired = `
-    SELECT queue_id, ${column} AS bytes FROM ${table} FORCE INDEX (${table}_by_expiry)
-    WHERE expires_at < NOW(3) ORDER BY expires_at LIMIT ?`;
+  const selectExpired = `SELECT queue_id, ${column} AS bytes ${fromExpired(table)} LIMIT ?`;
   const selectByKey = `
     SELECT e.*, e.${column} AS bytes FROM ${keysInQueues} j
     STRAIGHT_JOIN ${table} e FORCE INDEX (PRIMARY) ON e.queue_id = j.queue AND e.${column} = UNHEX(j.hex)

@@ -16,9 +16,10 @@ const copyLiveToOutcomes = `
   FROM ${rowTable({ id: 'BIGINT', record: json, result: json })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 const selectOutcome = 'SELECT record, payload, result FROM awaited_endings WHERE id = ?';
-const selectExpired = `
-  SELECT id FROM awaited_endings FORCE INDEX (awaited_endings_by_expiry)
-  WHERE expires_at < NOW(3) ORDER BY expires_at LIMIT ?`;
+export const fromExpiredOutcomes = `
+  FROM awaited_endings FORCE INDEX (awaited_endings_by_expiry)
+  WHERE expires_at < NOW(3) ORDER BY expires_at`;
+const selectExpired = `SELECT id ${fromExpiredOutcomes} LIMIT ?`;
 const selectExpiredById = `
   SELECT id, LENGTH(record) AS bytes FROM awaited_endings FORCE INDEX (PRIMARY) WHERE id IN (?) AND expires_at < NOW(3)`;
 const deleteOutcomes = deletionById('awaited_endings');

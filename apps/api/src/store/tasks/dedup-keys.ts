@@ -3,7 +3,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
 import { keysInQueues } from '../sql/deletions.js';
 import { sortedBytes } from '../sql/key-lists.js';
-import { type ExpiredRow, keyRows, pruningByExpiry } from '../sql/pruning.js';
+import { type ExpiredRow, fromExpired, keyRows, pruningByExpiry } from '../sql/pruning.js';
 import { locateTasks } from './tasks.js';
 
 const noTask = '0';
@@ -136,3 +136,4 @@ const postponeKeysOfLiveTasks = async (sql: Sql, expired: readonly ExpiredRow[])
 
 /** Deletes up to `limit` keys whose windows have closed, except those that a live task keeps. Returns how many it saw. */
 export const pruneDedupKeys = pruningByExpiry('dedup_keys', 'dedup_key', postponeKeysOfLiveTasks);
+export const fromExpiredDedupKeys = fromExpired('dedup_keys');

@@ -26,10 +26,11 @@ const deleteById = `
  * Selects the due expiry checks, sorted by time and then by task id. Without the id, OceanBase returns ties in any
  * order, and replicas would not split a backlog into the same batches.
  */
+export const fromDueChecks =
+  'FROM expiry_checks c FORCE INDEX (expiry_checks_by_time) WHERE c.check_at <= NOW(3)';
 const selectDue = (order: 'ASC' | 'DESC'): string => `
-  SELECT c.task_id AS id, t.queue_id FROM expiry_checks c FORCE INDEX (expiry_checks_by_time)
-  LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = c.task_id
-  WHERE c.check_at <= NOW(3) ORDER BY c.check_at ${order}, c.task_id ${order} LIMIT ?`;
+  SELECT c.task_id AS id, (SELECT t.queue_id FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id = c.task_id) AS queue_id
+  ${fromDueChecks} ORDER BY c.check_at ${order}, c.task_id ${order} LIMIT ?`;
 const updateTasksById = `
   UPDATE ${rowTable({ id: 'BIGINT', expires: 'DATETIME(3)' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id SET t.expiry = j.expires`;

@@ -20,9 +20,10 @@ const selectResults = `
 const storeResults = (count: number): string => `
   INSERT INTO idempotency_keys (digest, expires_at, result) VALUES ${Array.from({ length: count }, () => '(?, NOW(3), ?)').join(', ')}
   ON DUPLICATE KEY UPDATE result = VALUES(result)`;
-const selectExpired = `
-  SELECT digest FROM idempotency_keys FORCE INDEX (idempotency_keys_by_expiry)
-  WHERE expires_at < NOW(3) ORDER BY expires_at LIMIT ?`;
+export const fromExpiredKeys = `
+  FROM idempotency_keys FORCE INDEX (idempotency_keys_by_expiry)
+  WHERE expires_at < NOW(3) ORDER BY expires_at`;
+const selectExpired = `SELECT digest ${fromExpiredKeys} LIMIT ?`;
 const selectExpiredByDigest = `
   SELECT digest, LENGTH(result) AS bytes FROM idempotency_keys FORCE INDEX (PRIMARY)
   WHERE digest IN (?) AND expires_at < NOW(3)`;

@@ -46,13 +46,15 @@ const upsertHolds = `
   INSERT INTO thread_holds (${columns}) VALUES ?
   ON DUPLICATE KEY UPDATE ${changingColumns.map((name) => `${name} = VALUES(${name})`).join(', ')}`;
 const selectByKey = `SELECT ${columns} FROM thread_holds FORCE INDEX (PRIMARY) WHERE thread_key IN (?)`;
+export const fromExpiredHolds =
+  'FROM thread_holds FORCE INDEX (thread_holds_by_expiry) WHERE expires_at <= NOW(3)';
 /**
  * Selects the expired holds by expiry time. Ties are sorted by thread key, so that all replicas split a backlog into
  * the same batches.
  */
 const selectExpired = (order: 'ASC' | 'DESC'): string => `
-  SELECT thread_key, thread_id, scope_queue_id, queue_id FROM thread_holds FORCE INDEX (thread_holds_by_expiry)
-  WHERE expires_at <= NOW(3) ORDER BY expires_at ${order}, thread_key ${order} LIMIT ?`;
+  SELECT thread_key, thread_id, scope_queue_id, queue_id ${fromExpiredHolds}
+  ORDER BY expires_at ${order}, thread_key ${order} LIMIT ?`;
 const selectOfScope = `
   SELECT /* scan: the holds of a queue */ thread_key FROM thread_holds WHERE queue_id = ? AND scope_queue_id = queue_id`;
 const countByQueue = `

@@ -119,7 +119,7 @@ export const statementNotes: readonly StatementNote[] = [
   {
     name: 'mark',
     file: 'database/server/commit-markers.ts',
-    pattern: /^INSERT INTO transaction_marks \(mark, made_at, queue_ids\)/,
+    pattern: /^INSERT INTO transaction_marks \(mark, made_at, queue_ids\) VALUES \(\?, IF/,
     sentence: 'Inserts a marker that proves the commit (R13), and fails on a read-only server (R34).',
   },
   {
@@ -179,14 +179,8 @@ export const statementNotes: readonly StatementNote[] = [
   {
     name: 'probe',
     file: 'database/server/commit-markers.ts',
-    pattern: /^INSERT INTO transaction_marks \(mark, made_at\) VALUES \(\?, NOW/,
+    pattern: /^INSERT INTO transaction_marks \(mark, made_at, queue_ids\) VALUES \(\?, NOW/,
     sentence: 'Inserts a marker to test commits, because an outage must not end leases (R7).',
-  },
-  {
-    name: 'mark-probe',
-    file: 'database/server/commit-markers.ts',
-    pattern: /^INSERT INTO transaction_marks \(mark, made_at\) VALUES \(\?, IF/,
-    sentence: "Inserts that transaction's own marker (R34).",
   },
   {
     name: 'count-lapse',
