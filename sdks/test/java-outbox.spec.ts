@@ -10,6 +10,7 @@ import { startHttpProxy } from '@spool/test-bed/support/http-servers.js';
 import { inRepository } from '@spool/test-bed/support/manual.js';
 import {
   insertOf,
+  keyedTask,
   malformed,
   needingThread,
   sentWindows,
@@ -55,6 +56,21 @@ const gateway = forAllTests(
   async ({ close }) => close(),
 );
 
+/** Passes requests on, and lists the number of tasks in each batch. A batch that `isBarred` gets a 502. */
+const watchBatches = (isBarred = (_request: string) => false): number[] => {
+  const sizes: number[] = [];
+  gate = (request, forward) => {
+    if (isBarred(request)) return 502;
+    const size = request.split('"payload"').length - 1;
+    if (size > 0) sizes.push(size);
+    return forward();
+  };
+  return sizes;
+};
+
+const rowsOf = (length: number, rowAt: (index: number) => Row) =>
+  Array.from({ length }, (_, index) => rowAt(index));
+
 describe.each(shopKinds)('The Java outbox on %s', (kind) => {
   const shop = forAllTests(
     () => startShopServer(kind),
@@ -90,6 +106,23 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
     });
   const untilPending = (relay: ReturnType<typeof start>, count: number) =>
     relay.until(`${count} rows`, async () => (await outbox().status()).pending === count);
+  const relays = [
+    ['Java', startJava],
+    ['spool relay', startNode],
+  ] as const;
+  /** Runs `work` while a transaction with these rows is open, and then commits it. */
+  const besideOpenRows = async (rows: Row[], work: () => Promise<unknown>) => {
+    const open = await shop().connect();
+    try {
+      for (const statement of ['BEGIN', insertOf(shop().driver, rows)]) await open.query(statement);
+      await work();
+    } finally {
+      await open.query('COMMIT');
+      open.release();
+    }
+  };
+  /** These MySQL servers also count a row that is not committed. */
+  const countOfOpenRow = Number(kind !== 'postgres');
   let queue: string;
 
   beforeEach(async () => {
@@ -105,11 +138,8 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
       { threadId: `${queue}🚚`, payload: { text: '[9007199254740993,19.90,"🚚"]' } },
     ]);
 
-    const open = await shop().connect();
     const notUtf8: Row[] = kind === 'postgres' ? [] : [[queue, Buffer.from([0xff]), task('x')]];
-    try {
-      for (const statement of ['BEGIN', insertOf(shop().driver, [[queue, queue, task('late')]])])
-        await open.query(statement);
+    await besideOpenRows([[queue, queue, task('late')]], async () => {
       await insert(
         ...malformed.flatMap(([, text, name = queue], index): Row[] => [
           [queue, `${queue}-${index}`, task('before')],
@@ -119,12 +149,8 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
         ]),
         ...notUtf8,
       );
-      // These MySQL servers also count the uncommitted row.
-      await untilPending(relay, 2 * malformed.length + notUtf8.length + Number(kind !== 'postgres'));
-    } finally {
-      await open.query('COMMIT');
-      open.release();
-    }
+      await untilPending(relay, 2 * malformed.length + notUtf8.length + countOfOpenRow);
+    });
     await untilPending(relay, 2 * malformed.length + notUtf8.length);
 
     expect(await codes()).toEqual([
@@ -190,73 +216,160 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
       };
       await victim.until('the kill', () => stored === 2);
     }
-    const relays = [startJava(spool.url), startNode(spool.url)];
-    await Promise.all(relays.map((relay) => relay.untilPrinted('Relaying')));
+    const both = [startJava(spool.url), startNode(spool.url)];
+    await Promise.all(both.map((relay) => relay.untilPrinted('Relaying')));
     for (const type of types.slice(40)) await write([type]);
-    await untilPending(relays[0], 4);
+    await untilPending(both[0], 4);
 
     for (const thread of threads) expect(await typesIn(thread)).toEqual(types);
     expect(await codes()).toEqual(['queue_not_found', 'thread_mismatch']);
     expect([await typesIn(queue), await typesIn(named)]).toEqual([[], []]);
 
-    await relays[1].end();
+    await both[1].end();
     await makeQueue(absent);
     await sql(`UPDATE spool_outbox SET thread_id = COALESCE(thread_id, '${named}'), retry_at_ms = 1`);
-    await untilPending(relays[0], 0);
+    await untilPending(both[0], 0);
     expect([await typesIn(queue), await typesIn(named)]).toEqual([
       ['refused', 'behind'],
       ['torn', 'behind'],
     ]);
   });
 
-  it.each([
-    ['Java', startJava],
-    ['spool relay', startNode],
-  ])('holds back only the rows of a full queue and their threads, with %s', async (_name, startRelay) => {
-    const { name: full } = await client().queues.put(queue.toUpperCase(), { limits: { maxLive: 1 } });
-    await client().tasks.enqueue(full, { payload: 0 });
-    await outbox().createTable();
-    const threads = [`${queue}-near`, `${queue}-far`];
-    for (const [index, thread] of threads.entries())
-      await insert(
-        ...Array.from({ length: 1 + 210 * index }, (): Row => [full, null, task('flood')]),
-        [queue, thread, task('a')],
-        [full, thread, task('b')],
-        [queue, thread, task('c')],
-      );
-    const relay = startRelay(spool.url);
-    await untilPending(relay, 216);
-    for (const thread of threads) expect(await typesIn(thread)).toEqual(['a']);
-    expect(await codes()).toEqual(['queue_full']);
+  it.each(relays)(
+    'holds back only the rows of a full queue and their threads, with %s',
+    async (_name, startRelay) => {
+      const { name: full } = await client().queues.put(queue.toUpperCase(), { limits: { maxLive: 1 } });
+      await client().tasks.enqueue(full, { payload: 0 });
+      await outbox().createTable();
+      const threads = [`${queue}-near`, `${queue}-far`];
+      for (const [index, thread] of threads.entries())
+        await insert(
+          ...Array.from({ length: 1 + 1_010 * index }, (): Row => [full, null, task('flood')]),
+          [queue, thread, task('a')],
+          [full, thread, task('b')],
+          [queue, thread, task('c')],
+        );
+      const relay = startRelay(spool.url);
+      await untilPending(relay, 1_016);
+      for (const thread of threads) expect(await typesIn(thread)).toEqual(['a']);
+      expect(await codes()).toEqual(['queue_full']);
 
-    await client().queues.patch(full, { limits: null });
-    await untilPending(relay, 0);
-    for (const thread of threads) expect(await typesIn(thread)).toEqual(['a', 'b', 'c']);
-    expect((await client().queues.get(full)).counts).toMatchObject({ ready: 213, waiting: 2 });
+      await client().queues.patch(full, { limits: null });
+      await untilPending(relay, 0);
+      for (const thread of threads) expect(await typesIn(thread)).toEqual(['a', 'b', 'c']);
+      expect((await client().queues.get(full)).counts).toMatchObject({ ready: 1_013, waiting: 2 });
+    },
+  );
+
+  it.each(relays)(
+    'tries a full queue again while other rows keep coming, with %s',
+    async (_name, startRelay) => {
+      const { name: full } = await client().queues.put(freshName('full'), { limits: { maxLive: 1 } });
+      await client().tasks.enqueue(full, { payload: 0 });
+      await outbox().createTable();
+      const page = () => Array.from({ length: 1_000 }, (): Row => [queue, null, task('busy')]);
+      await insert([full, full, task('a')], [full, full, task('b')], ...page(), ...page());
+      gate = async (request, forward) => {
+        const answer = await forward();
+        if (request.includes('busy')) {
+          await Promise.all([insert(...page()), client().queues.patch(full, { limits: null }), pause(100)]);
+        }
+        return answer;
+      };
+      const relay = startRelay(gateway().url);
+      await relay.until('the retry', async () => (await typesIn(full)).length === 2);
+      await relay.end();
+      gate = () => 503;
+
+      expect(await typesIn(full)).toEqual(['a', 'b']);
+    },
+  );
+
+  describe.each(relays)('The pages of %s', (_name, startRelay) => {
+    beforeEach(() => outbox().createTable());
+
+    it('have 1,000 rows, need one request for each queue, and wait for no open transaction', async () => {
+      const queues = [queue, await makeQueue(), await makeQueue(), await makeQueue()];
+      const rows = rowsOf(1_004, (index) => [
+        queues[index % 4],
+        `${queue}-${index % 8}`,
+        task(String(index)),
+      ]);
+      const sizes = watchBatches();
+      let relay: ReturnType<typeof start>;
+      await insert(...rows.slice(0, 500));
+      await besideOpenRows([[queue, null, task('late')]], async () => {
+        await insert(...rows.slice(500));
+        relay = startRelay(gateway().url);
+        await untilPending(relay, countOfOpenRow);
+      });
+      await untilPending(relay, 0);
+
+      expect(sizes).toEqual([250, 250, 250, 250, 1, 1, 1, 1, 1]);
+      expect(await typesIn(`${queue}-0`)).toEqual(
+        Array.from({ length: 126 }, (_, index) => String(8 * index)),
+      );
+    });
+
+    it('end before the row that exceeds 8 MiB, even if later rows would fit', async () => {
+      const types = ['0', '1', '2', '3', '4', '5'];
+      for (const type of types) await insert([queue, queue, task(type).padEnd(type === '5' ? 0 : 2_000_000)]);
+      const sizes = watchBatches();
+      await untilPending(startRelay(gateway().url), 0);
+
+      expect(sizes).toEqual([4, 2]);
+      expect(await typesIn(queue)).toEqual(types);
+    });
+
+    it('lose their confirmed rows when a later batch fails', async () => {
+      const barred = await makeQueue();
+      await insert([queue, queue, task('a')], [barred, queue, task('b')], [queue, queue, task('c')]);
+      const sizes = watchBatches((request) => request.includes(barred));
+      await untilPending(startRelay(gateway().url), 2);
+
+      expect(sizes).toEqual([1]);
+      expect(await typesIn(queue)).toEqual(['a']);
+    });
+
+    it('find a refused row with few requests, and hold back only its thread', async () => {
+      await insert(
+        ...rowsOf(1_000, (index) => [
+          queue,
+          index % 250 === 0 ? queue : null,
+          task(String(index), index === 500 ? { priority: -1 } : {}),
+        ]),
+      );
+      const sizes = watchBatches();
+      await untilPending(startRelay(gateway().url), 2);
+
+      expect(sizes).toHaveLength(31);
+      expect(await typesIn(queue)).toEqual(['0', '250']);
+    });
   });
 
-  it.each([
-    ['Java', startJava],
-    ['spool relay', startNode],
-  ])('tries a full queue again while other rows keep coming, with %s', async (_name, startRelay) => {
-    const { name: full } = await client().queues.put(freshName('full'), { limits: { maxLive: 1 } });
-    await client().tasks.enqueue(full, { payload: 0 });
+  it('keeps the newest debounced payloads, with two relays on pages for several queues', async () => {
+    const queues = [queue, await makeQueue(), await makeQueue()];
+    const debounce = { dedupMode: 'debounce', delayMs: 600_000, dedupWindowMs: 600_000 };
     await outbox().createTable();
-    const page = () => Array.from({ length: 100 }, (): Row => [queue, null, task('busy')]);
-    await insert([full, full, task('a')], [full, full, task('b')], ...page(), ...page());
-    gate = async (request, forward) => {
-      const answer = await forward();
-      if (request.includes('busy')) {
-        await Promise.all([insert(...page()), client().queues.patch(full, { limits: null }), pause(100)]);
-      }
-      return answer;
-    };
-    const relay = startRelay(gateway().url);
-    await relay.until('the retry', async () => (await typesIn(full)).length === 2);
-    await relay.end();
-    gate = () => 503;
+    const both = [startJava(spool.url), startNode(spool.url)];
+    await Promise.all(both.map((relay) => relay.untilPrinted('Relaying')));
+    await besideOpenRows([[queue, null, task('late')]], async () => {
+      await insert(
+        ...rowsOf(1_200, (index) => [
+          queues[index % 3],
+          `${queue}-${index % 30}`,
+          keyedTask('edit', { ...debounce, dedupKey: `record-${index % 30}`, payload: index }),
+        ]),
+      );
+      await untilPending(both[0], countOfOpenRow);
+    });
 
-    expect(await typesIn(full)).toEqual(['a', 'b']);
+    for (let record = 0; record < 30; record += 1) {
+      const { items } = await client().tasks.list({ threadId: `${queue}-${record}` });
+      const tasks = await Promise.all(items.map(({ id }) => client().tasks.get(id)));
+      expect(tasks).toMatchObject([{ payload: { text: String(1_170 + record) } }]);
+    }
+    for (const relay of both) expect(await relay.end()).not.toContain('failed');
   });
 
   if (kind !== 'postgres')

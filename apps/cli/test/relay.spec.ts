@@ -275,7 +275,7 @@ describe.each(shopKinds)('The relay on %s', (kind) => {
   });
 
   it('reads a page without sorting the backlog', async () => {
-    await insert(...Array.from({ length: 3_000 }, (): Row => [queue, queue, '{']));
+    await insert(...Array.from({ length: 30_000 }, (): Row => [queue, queue, '{']));
     await sql(`ANALYZE ${isMysql ? 'TABLE' : ''} spool_outbox`);
     let plan: Record<string, unknown>[] = [];
     const read = async (statement: string) => {
@@ -288,7 +288,7 @@ describe.each(shopKinds)('The relay on %s', (kind) => {
     expect(JSON.stringify(isMysql ? plan[0] : plan)).not.toMatch(/filesort|Sort Key: o\.id/);
   });
 
-  it('lists more refused rows than a page has, and discards only refused ones', async () => {
+  it('lists more refused rows than one listing has, and discards only refused ones', async () => {
     await insert(
       ...Array.from({ length: 101 }, (): Row => [queue, null, '{']),
       [queue, queue, '{'],

@@ -74,7 +74,7 @@ it('each round of a relay begins in the context of its start()', async () => {
     readDue: async () => {
       visit();
       if (seen.length === 3) onThird();
-      return [];
+      return { rows: [], isFull: false };
     },
     markRefused: async () => undefined,
     delete: async () => undefined,
@@ -132,7 +132,7 @@ describe('A start inside a span', () => {
     const table = {
       readDue: async () => {
         onRound(current());
-        return [];
+        return { rows: [], isFull: false };
       },
       markRefused: async () => undefined,
       delete: async () => undefined,

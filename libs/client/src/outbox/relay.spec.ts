@@ -17,10 +17,11 @@ const flush = async (malformed: number, valid: number, refusedRetryMs: number) =
       nowMs += 100;
       if (nowMs > 100_000) throw new Error('The refused rows crowd out the others.');
       const ids = [...rows].filter(([, retryAtMs]) => retryAtMs <= dueMs).map(([id]) => id);
-      return ids.slice(0, 100).map((id) => {
+      const page = ids.slice(0, 100).map((id) => {
         const text = Number(id) < malformed ? '{' : `{"dedupKey":"${id}","payload":1}`;
         return { id, queue: 'q', threadHex: null, bytes: new TextEncoder().encode(text) };
       });
+      return { rows: page, isFull: page.length === 100 };
     },
     markRefused: async (id: string, _refusal: string, retryAtMs: number) => {
       if (id === '0') tries.push(nowMs);
@@ -45,11 +46,60 @@ describe('A busy relay', () => {
   });
 });
 
+describe('The confirmed rows of a page', () => {
+  const deletionsOf = async (onRequest: (count: number) => void) => {
+    const queues = ['a', 'b', 'c'];
+    const rows = [...queues, ...queues].map((queue, id) => ({
+      id: String(id),
+      queue,
+      threadHex: null,
+      bytes: Buffer.from(`{"dedupKey":"${id}","payload":1}`),
+    }));
+    const deletions: unknown[] = [];
+    const table = {
+      readDue: async () => ({ rows, isFull: false }),
+      markRefused: async () => undefined,
+      delete: async (ids: readonly string[]) => void deletions.push(ids.join('')),
+    };
+    let count = 0;
+    const client = new MemorySpool({ queues: { a: {}, b: {}, c: {} } }).client.child({
+      middleware: [
+        (_call, next) => {
+          onRequest((count += 1));
+          return next();
+        },
+      ],
+    });
+    const relay = new OutboxRelay(table, { client, logger: silentLogger });
+    await relay.flush().catch((error: Error) => deletions.push(error.message));
+    return deletions;
+  };
+
+  it('are deleted together', async () => {
+    jest.spyOn(Date, 'now').mockReturnValue(1);
+    expect(await deletionsOf(() => undefined)).toEqual(['031425']);
+  });
+
+  it('are deleted after a failed batch too', async () => {
+    jest.spyOn(Date, 'now').mockReturnValue(1);
+    const failThird = (count: number) => {
+      if (count >= 3) throw new Error('Spool is away.');
+    };
+    expect(await deletionsOf(failThird)).toEqual(['0314', 'Spool is away.']);
+  });
+
+  it('are deleted once a second if the page is slow', async () => {
+    const now = jest.spyOn(Date, 'now').mockReturnValue(0);
+    expect(await deletionsOf((count) => now.mockReturnValue(count * 500))).toEqual(['0314', '25']);
+  });
+});
+
 it('logs the start of an outage, a reminder each minute, and the end', async () => {
   installClock();
   let isDown = true;
   const table = {
-    readDue: async () => (isDown ? Promise.reject(new Error('The database is away.')) : []),
+    readDue: async () =>
+      isDown ? Promise.reject(new Error('The database is away.')) : { rows: [], isFull: false },
     markRefused: async () => undefined,
     delete: async () => undefined,
   };
@@ -77,7 +127,11 @@ it.each([5_000, '5000'])('logs a full queue again after a refusedRetryMs of %p',
   await client.tasks.enqueue('q', { payload: 0 });
   const row = { id: '1', queue: 'q', threadHex: null, bytes: Buffer.from('{"dedupKey":"1","payload":1}') };
   const due = [];
-  const table = { readDue: async () => due.splice(0), markRefused: jest.fn(), delete: jest.fn() };
+  const table = {
+    readDue: async () => ({ rows: due.splice(0), isFull: false }),
+    markRefused: jest.fn(),
+    delete: jest.fn(),
+  };
   const logger = { ...silentLogger, error: jest.fn() };
   const relay = new OutboxRelay(table, { client, refusedRetryMs, logger });
   for (const [nowMs, lines] of [

@@ -8,11 +8,12 @@ import { ProblemLog } from '../problem-log.js';
 import { mayBeFromGateway } from '../refusals.js';
 import { boundedRetryAfterMs, jitteredDelayMs, wait } from '../retry.js';
 import type { SpoolClient } from '../spool-client.js';
+import { batchesOf, partsOf, type Batch } from './batches.js';
 import { FullQueues } from './full-queues.js';
 import { RoundClock } from './round-clock.js';
 import { checkRow } from './rows.js';
 import { BatchSender } from './sending.js';
-import { pageRows, type OutboxRow, type OutboxTable, type StoredRow } from './table.js';
+import type { OutboxRow, OutboxTable, StoredRow } from './table.js';
 
 /** The options of a relay. */
 export interface RelayOptions {
@@ -36,35 +37,22 @@ export interface RelayActivity {
   readonly failures: number;
 }
 
-interface Batch {
-  readonly queue: string;
-  readonly rows: OutboxRow[];
-}
-
-/** What has gone wrong so far with the rows of one page. */
-interface Setbacks {
+/** What has happened so far to the rows of one page. */
+interface Progress {
   readonly round: RoundClock;
   readonly heldThreads: Set<unknown>;
   readonly fullQueues: Set<string>;
   readonly blocked: unknown[];
+  /** The rows that Spool has confirmed, and that are not yet deleted. */
+  readonly confirmedIds: string[];
+  deleteAtMs: number;
 }
 
 /**
- * Groups rows into batches, each for one queue. Sending the batches in order preserves the order of each thread, even
- * if the thread spans several queues.
+ * How long a slow page collects confirmed rows before it deletes them. Spool remembers a row only for the outbox's
+ * window, and a relay that is killed often must still get ahead.
  */
-const batchesOf = (rows: readonly OutboxRow[]): Batch[] => {
-  const batches: Batch[] = [];
-  for (const row of rows) {
-    const { threadId = null } = row.task;
-    const hasThread = (batch: Batch) =>
-      threadId !== null && batch.rows.some(({ task }) => task.threadId === threadId);
-    const last = batches.findLast((batch) => batch.queue === row.queue || hasThread(batch));
-    if (last?.queue === row.queue) last.rows.push(row);
-    else batches.push({ queue: row.queue, rows: [row] });
-  }
-  return batches;
-};
+const deleteEveryMs = 1_000;
 
 const failureDelays = { initialMs: 200, maxMs: 5_000 };
 
@@ -120,14 +108,37 @@ export class OutboxRelay {
   /** Relays the tasks that are committed now. Rejects when Spool or the database is unavailable. */
   async flush(): Promise<void> {
     for (const round = new RoundClock(Date.now()); ; round.endPage(Date.now())) {
-      const rows = await this.table.readDue(round.nowMs, this.#fullQueues.at(round.nowMs));
-      const setbacks: Setbacks = { round, heldThreads: new Set(), fullQueues: new Set(), blocked: [] };
-      for (const batch of batchesOf(await this.#withoutMalformed(rows, round)))
-        await this.#send(batch, setbacks);
-      if (setbacks.blocked.length > 0) throw setbacks.blocked[0];
+      const { rows, isFull } = await this.table.readDue(round.nowMs, this.#fullQueues.at(round.nowMs));
+      await this.#relayPage(rows, round);
       this.#activity.isWorking = true;
-      if (rows.length < pageRows) return;
+      if (!isFull) return;
     }
+  }
+
+  async #relayPage(rows: readonly StoredRow[], round: RoundClock): Promise<void> {
+    const batches = batchesOf(await this.#withoutMalformed(rows, round));
+    const progress: Progress = {
+      round,
+      heldThreads: new Set(),
+      fullQueues: new Set(),
+      blocked: [],
+      confirmedIds: [],
+      deleteAtMs: Date.now() + deleteEveryMs,
+    };
+    try {
+      for (const batch of batches) await this.#send(batch, progress);
+    } finally {
+      await this.#deleteConfirmed(progress);
+    }
+    if (progress.blocked.length > 0) throw progress.blocked[0];
+  }
+
+  async #deleteConfirmed(progress: Progress): Promise<void> {
+    const ids = progress.confirmedIds.splice(0);
+    if (ids.length === 0) return;
+    await this.table.delete(ids);
+    this.#activity.relayed += ids.length;
+    progress.deleteAtMs = Date.now() + deleteEveryMs;
   }
 
   async #run(): Promise<void> {
@@ -175,12 +186,10 @@ export class OutboxRelay {
     return this.table.markRefused(id, reason, retryAtMs);
   }
 
-  /**
-   * Sends a batch. Spool stores all of a batch or nothing, so the rows of a refused batch are sent again one by one.
-   */
-  async #send({ queue, rows: all }: Batch, setbacks: Setbacks): Promise<void> {
+  /** Sends a batch. Spool stores all of a batch or nothing, so a refused batch is sent again in parts. */
+  async #send({ queue, rows: all }: Batch, progress: Progress): Promise<void> {
     const { logger } = this.#options;
-    const { round, heldThreads, fullQueues, blocked } = setbacks;
+    const { round, heldThreads, fullQueues, blocked } = progress;
     if (fullQueues.has(queue)) {
       for (const { task } of all) if (typeof task.threadId === 'string') heldThreads.add(task.threadId);
       return;
@@ -188,23 +197,20 @@ export class OutboxRelay {
     const rows = all.filter(({ task }) => !heldThreads.has(task.threadId));
     const [first] = rows;
     if (first === undefined) return;
+    if (Date.now() >= progress.deleteAtMs) await this.#deleteConfirmed(progress);
     const rejection = await this.#sender.send(
       queue,
       rows.map(({ task }) => task),
     );
-    if (rejection === null) {
-      await this.table.delete(rows.map(({ id }) => id));
-      this.#activity.relayed += rows.length;
-      return;
-    }
+    if (rejection === null) return void progress.confirmedIds.push(...rows.map(({ id }) => id));
     const { error, concernsTasks } = rejection;
     if (rows.length > 1) {
-      for (const row of rows) await this.#send({ queue, rows: [row] }, setbacks);
+      for (const part of partsOf({ queue, rows })) await this.#send(part, progress);
       return;
     }
     if (typeof first.task.threadId === 'string') heldThreads.add(first.task.threadId);
-    // The row did not cause the error, so it is not marked as refused. `flush` throws the error after sending the other
-    // threads' rows.
+    // The row did not cause the error, so it is not marked as refused. The error is thrown after the other
+    // threads' rows have been sent.
     if (!concernsTasks) return void blocked.push(error);
     round.noteRefusal(first.id);
     const reason = error instanceof SpoolProblem ? `${error.code}: ${error.detail}` : String(error);

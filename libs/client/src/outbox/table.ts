@@ -2,7 +2,7 @@ import { batchesWithin, limits, utf8Bytes } from '@spool/contracts';
 import { z } from 'zod';
 import type { NewTask } from '../tasks.js';
 import { bytesOfBase64, bytesOfHex, hexOf, textOf } from './bytes.js';
-import type { OutboxDriver } from './drivers.js';
+import type { Dialect, OutboxDriver } from './drivers.js';
 import { Statements, type Slots } from './statements.js';
 
 /** A task that has not reached Spool. */
@@ -28,6 +28,13 @@ export interface StoredRow {
   readonly threadHex: string | null;
   /** The bytes of the column `task`; null if it is too large to read. */
   readonly bytes: Uint8Array | null;
+}
+
+/** The oldest rows that can be sent. */
+export interface Page {
+  readonly rows: readonly StoredRow[];
+  /** Whether the page has reached its limit of rows or bytes, so that more rows may be due. */
+  readonly isFull: boolean;
 }
 
 /** A refused row, with the reason. If its text cannot be parsed as a task, `task` is `{ payload: null }`. */
@@ -68,8 +75,16 @@ export interface BlockedThreads {
 
 const listedThreads = 10;
 
-/** The maximum number of rows that one query reads. */
-export const pageRows = 100;
+const listedRows = 100;
+
+/** A page fits into one batch, even with the fields that the relay adds. */
+const pageLimit = { rows: limits.batchItems, bytes: limits.requestBodyBytes / 2 };
+
+/** A page of tasks up to this size is always within its limit, so it needs only one query. */
+const smallTaskBytes = Math.floor(pageLimit.bytes / pageLimit.rows);
+
+/** The limit of rows after a page of large tasks. MySQL loads a task to measure it, even if the page has no room. */
+const largePageRows = 100;
 
 /**
  * The refusal code for a row whose `thread_id` differs from the `threadId` in its task. Such a row blocks both threads.
@@ -99,8 +114,9 @@ const expressions = {
   mysql: {
     // This hint prevents a hash join, with which MySQL would read and sort the whole backlog for each page.
     hint: '/*+ NO_BNL() */',
-    columns: `CAST(o.id AS CHAR) AS id, HEX(o.queue) AS queue, LOWER(HEX(o.thread_id)) AS thread,
-      CASE WHEN OCTET_LENGTH(o.task) <= ${limits.taskBodyBytes} THEN ${mysqlTask} END AS task`,
+    columns: 'CAST(o.id AS CHAR) AS id, HEX(o.queue) AS queue, LOWER(HEX(o.thread_id)) AS thread',
+    size: 'OCTET_LENGTH(o.task)',
+    task: mysqlTask,
     thread: 'o.thread_id',
     queue: 'CAST(queue AS BINARY)',
     otherThread: `LEFT(UNHEX(SUBSTRING_INDEX(SUBSTRING_INDEX(refusal, ': ', 2), ': ', -1)), ${limits.threadIdBytes})`,
@@ -109,14 +125,21 @@ const expressions = {
   },
   postgres: {
     hint: '',
-    columns: `o.id::text AS id, encode(${postgresBytes('o.queue')}, 'hex') AS queue, ${postgresThread} AS thread,
-      CASE WHEN OCTET_LENGTH(o.task::text) <= ${limits.taskBodyBytes} THEN encode(${postgresBytes('o.task')}, 'base64') END AS task`,
+    columns: `o.id::text AS id, encode(${postgresBytes('o.queue')}, 'hex') AS queue, ${postgresThread} AS thread`,
+    size: 'OCTET_LENGTH(o.task::text)',
+    task: `encode(${postgresBytes('o.task')}, 'base64')`,
     thread: postgresThread,
     queue: 'queue',
     otherThread: `split_part(refusal, ': ', 2)`,
     blockedHex: 'blocked.thread',
     id: 'o.id::text',
   },
+};
+
+/** The columns of a row. Its task is NULL if it has more than `taskBytes`. */
+const columnsOf = (dialect: Dialect, taskBytes: number): string => {
+  const { columns, size, task } = expressions[dialect];
+  return `${columns}, ${size} AS task_bytes, CASE WHEN ${size} <= ${taskBytes} THEN ${task} END AS task`;
 };
 
 /**
@@ -132,11 +155,16 @@ const row = z.object({
   id: z.string(),
   queue: z.string(),
   thread: z.string().nullable(),
+  task_bytes: z.coerce.number(),
   task: z.string().nullable(),
 });
+type ReadRow = z.infer<typeof row>;
 const refusedRow = row.extend({ refusal: z.string() });
 
-const storedRowOf = ({ id, queue, thread, task }: z.infer<typeof row>): StoredRow => ({
+/** The bytes that a row takes in a page. A task that is too large is never read. */
+const weightOf = ({ task_bytes: bytes }: ReadRow): number => (bytes > limits.taskBodyBytes ? 0 : bytes);
+
+const storedRowOf = ({ id, queue, thread, task }: ReadRow): StoredRow => ({
   id,
   queue: textOf(bytesOfHex(queue)),
   threadHex: thread,
@@ -157,9 +185,18 @@ const blockedRow = z.object({
   refusal: z.string(),
 });
 
-/** Pads the ids to 1, 10 or 100 by repeating the first id, so that only three statements are ever prepared. */
+/** Pads the ids to a power of ten by repeating the last id, so that only a few statements are ever prepared. */
 const padded = (ids: readonly bigint[]): bigint[] =>
-  Array.from({ length: 10 ** Math.ceil(Math.log10(ids.length)) }, (_, index) => ids[index] ?? ids[0] ?? 0n);
+  Array.from(
+    { length: 10 ** Math.ceil(Math.log10(ids.length)) },
+    (_, index) => ids[index] ?? ids.at(-1) ?? 0n,
+  );
+
+/** The SQL of each id. The ids ascend, so that two relays lock their rows in the same order and cannot deadlock. */
+const idSlots = (ids: readonly string[], slots: Slots): string[] => {
+  const sorted = ids.map(BigInt).sort((left, right) => Number(left - right));
+  return (slots.isBound ? padded(sorted) : sorted).map((id) => slots.number(id));
+};
 
 /** The size of one INSERT. Even with every character escaped, it fits into MariaDB's default packet of 16 MiB. */
 const insertLimit = { rows: 1_000, bytes: 4 * 1024 * 1024 };
@@ -170,6 +207,7 @@ const splitForInserts = (rows: readonly NewRow[]): Iterable<NewRow[]> =>
 /** The table of an outbox in the application's database. */
 export class OutboxTable<Transaction> {
   readonly #statements: Statements<Transaction>;
+  #pageRows: number = pageLimit.rows;
 
   /** Throws a RangeError for a name that would need quotes. */
   constructor(
@@ -219,8 +257,26 @@ export class OutboxTable<Transaction> {
    * Reads the oldest rows that can be sent. Skips refused rows that are not yet due for a retry, rows for full queues,
    * and any later rows in the same threads.
    */
-  async readDue(nowMs: number, fullQueues: readonly string[] = []): Promise<StoredRow[]> {
-    const { hint, columns, thread, otherThread, queue } = expressions[this.driver.dialect];
+  async readDue(nowMs: number, fullQueues: readonly string[] = []): Promise<Page> {
+    const limit = this.#pageRows;
+    const due = await this.#selectDue(nowMs, fullQueues, { limit });
+    const [page = []] = batchesWithin(due, pageLimit.bytes, weightOf);
+    const bytes = page.reduce((sum, one) => sum + weightOf(one), 0);
+    this.#pageRows = bytes * largePageRows > pageLimit.bytes * page.length ? largePageRows : pageLimit.rows;
+    const rows = page.some((one) => weightOf(one) > smallTaskBytes)
+      ? await this.#selectDue(nowMs, fullQueues, { limit, ids: page.map(({ id }) => id) })
+      : page;
+    return { rows: rows.map(storedRowOf), isFull: due.length === limit || page.length < due.length };
+  }
+
+  /** Without `ids`, it reads only the small tasks, and the sizes of the others. */
+  async #selectDue(
+    nowMs: number,
+    fullQueues: readonly string[],
+    { limit, ids }: { readonly limit: number; readonly ids?: readonly string[] },
+  ): Promise<ReadRow[]> {
+    const { hint, thread, otherThread, queue } = expressions[this.driver.dialect];
+    const columns = columnsOf(this.driver.dialect, ids === undefined ? smallTaskBytes : limits.taskBodyBytes);
     const ifFull = (operator: string, slots: Slots): string =>
       fullQueues.length === 0
         ? ''
@@ -240,17 +296,18 @@ export class OutboxTable<Transaction> {
       ) named ON named.thread = ${thread}
       WHERE o.retry_at_ms <= ${slots.number(nowMs)}${ifFull('AND NOT', slots)}
         AND (refused.id IS NULL OR o.id < refused.id) AND (named.id IS NULL OR o.id <= named.id)
-      ORDER BY o.id LIMIT ${pageRows}`,
+        ${ids === undefined ? '' : `AND o.id IN (${idSlots(ids, slots).join(', ')})`}
+      ORDER BY o.id LIMIT ${limit}`,
     );
-    return z.array(row).parse(rows).map(storedRowOf);
+    return z.array(row).parse(rows);
   }
 
   async readRefused(afterId?: string): Promise<(StoredRow & { readonly refusal: string })[]> {
     const rows = await this.#statements.read(
       (slots) => `
-      SELECT ${expressions[this.driver.dialect].columns}, o.refusal FROM ${this.name} o
+      SELECT ${columnsOf(this.driver.dialect, limits.taskBodyBytes)}, o.refusal FROM ${this.name} o
       WHERE o.retry_at_ms > 0 AND o.refusal IS NOT NULL ${afterId === undefined ? '' : `AND o.id > ${slots.number(BigInt(afterId))}`}
-      ORDER BY o.id LIMIT ${pageRows}`,
+      ORDER BY o.id LIMIT ${listedRows}`,
     );
     return z
       .array(refusedRow)
@@ -299,9 +356,8 @@ export class OutboxTable<Transaction> {
   }
 
   async delete(ids: readonly string[]): Promise<void> {
-    const given = ids.map(BigInt);
     await this.#statements.write((slots) => {
-      const numbers = (slots.isBound ? padded(given) : given).map((id) => slots.number(id));
+      const numbers = idSlots(ids, slots);
       // Use a join on MySQL. With IN, MySQL scans the whole table if it is small, and then waits for rows that the
       // application's open transactions have locked.
       return this.driver.dialect === 'mysql'

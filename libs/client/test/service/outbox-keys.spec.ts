@@ -164,16 +164,45 @@ describe.each(shopKinds)('An outbox on %s', (kind) => {
     expect(await outbox().status()).toMatchObject({ pending: 80 });
   });
 
+  const prismaOn = (connection) => {
+    const run = async (text: string, ...values: unknown[]) =>
+      kind === 'postgres'
+        ? (await connection.query(text, values)).rows
+        : (await connection.execute(text, values))[0];
+    return { $queryRawUnsafe: run, $executeRawUnsafe: run };
+  };
+
   it('writes many tasks through a library that prepares each statement', async () => {
     await inTransaction((connection) => {
-      const run = (text: string, ...values: unknown[]) =>
-        kind === 'postgres' ? connection.query(text, values) : connection.execute(text, values);
-      const prisma = { $queryRawUnsafe: run, $executeRawUnsafe: run };
+      const prisma = prismaOn(connection);
       const tasks = [{ payload: 'Why? $1' }, edit(2, {}), { payload: 3, threadId: null }];
       return new Outbox(prismaDriver(prisma, shop().driver.dialect)).enqueueBatch(prisma, queue, tasks);
     });
     await flush();
 
     expect(await payloads()).toEqual(['Why? $1', 2, 3]);
+  });
+
+  it('relays a full page with a large task through such a library, past an open transaction', async () => {
+    const tasks = Array.from({ length: 600 }, (_, index) => ({
+      payload: 'x'.repeat(index === 7 ? 20_000 : 1),
+    }));
+    await write(...tasks);
+    await inTransaction(async (open) => {
+      await outbox().enqueue(open, queue, { payload: 'late' });
+      await write(...tasks);
+      const connection = await shop().connect();
+      // The default of these MySQL servers would show the open row.
+      if (kind !== 'postgres')
+        await connection.query('SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ');
+      const preparing = new Outbox(prismaDriver(prismaOn(connection), shop().driver.dialect));
+      await preparing
+        .relay({ client: client() })
+        .flush()
+        .finally(() => connection.release());
+    });
+
+    expect(await outbox().status()).toMatchObject({ pending: 1 });
+    expect((await client().queues.get(queue)).counts).toMatchObject({ ready: 1_200 });
   });
 });

@@ -163,13 +163,13 @@ describe('An outbox', () => {
   it('keeps the order of a thread across queues and pages, with three relays at once', async () => {
     const { outbox, client } = shop();
     const [first, second] = [await makeQueue(), await makeQueue()];
-    const types = Array.from({ length: 130 }, (_, index) => String(index));
-    for (const type of types)
-      await outbox.enqueue(shop().writer, type.endsWith('7') ? second : first, {
-        type,
-        threadId: first,
-        payload: null,
-      });
+    const types = Array.from({ length: 1_100 }, (_, index) => String(index));
+    for (let start = 0; start < types.length; start += 44)
+      await outbox.enqueueBatch(
+        shop().writer,
+        start % 88 === 0 ? first : second,
+        types.slice(start, start + 44).map((type) => ({ type, threadId: first, payload: null })),
+      );
     await Promise.all([1, 2, 3].map(() => outbox.relay({ client }).flush()));
 
     expect(await typesIn(first)).toEqual(types);
@@ -219,10 +219,13 @@ describe('An outbox', () => {
     await outbox.enqueue(shop().writer, full, stored);
     for (const [threadId, flood] of [
       ['near', 1],
-      ['far', 210],
+      ['far', 1_010],
     ] as const) {
-      for (let payload = 0; payload < flood; payload += 1)
-        await outbox.enqueue(shop().writer, full, { payload });
+      await outbox.enqueueBatch(
+        shop().writer,
+        full,
+        Array.from({ length: flood }, (_, payload) => ({ payload })),
+      );
       for (const type of 'abc')
         await outbox.enqueue(shop().writer, type === 'b' ? full : open, { type, threadId, payload: 1 });
     }
@@ -230,7 +233,7 @@ describe('An outbox', () => {
     const relay = outbox.relay({ client: client.child({ fetch: send }), logger });
     await relay.flush();
     expect([await typesIn('near'), await typesIn('far')]).toEqual([['a'], ['a']]);
-    expect(await outbox.status()).toMatchObject({ pending: 215, refused: 1 });
+    expect(await outbox.status()).toMatchObject({ pending: 1_015, refused: 1 });
     expect(send).toHaveBeenCalledTimes(5);
     expect(logger.error).toHaveBeenCalledTimes(1);
 
@@ -239,7 +242,7 @@ describe('An outbox', () => {
     await untilRelayed();
     await relay.stop();
     for (const thread of ['near', 'far']) expect(await typesIn(thread)).toEqual(['a', 'b', 'c']);
-    expect((await client.queues.get(full)).counts).toMatchObject({ ready: 212, waiting: 2 });
+    expect((await client.queues.get(full)).counts).toMatchObject({ ready: 1_012, waiting: 2 });
   });
 
   it.each([200, 401, 403, 404, 413])(

@@ -55,18 +55,21 @@ enum Dialect {
             either(" ENGINE=InnoDB DEFAULT CHARSET=utf8mb4", ""));
   }
 
-  /** The names of the full queues have passed the check of a row, so they need no escapes. */
-  String readPage(String table, long nowMs, List<String> fullQueues) {
+  /**
+   * Without ids, the statement reads only the small tasks, and the sizes of the others. The names
+   * of the full queues have passed the check of a row, so they need no escapes.
+   */
+  String readPage(String table, long nowMs, List<String> fullQueues, int limit, List<Long> ids) {
     String isFull = bytes("queue") + " IN ('" + String.join("', '", fullQueues) + "')";
     // With a hash join, MySQL reads and sorts the whole backlog for each page.
     String columns =
-        "%s o.id, %s, %s, CASE WHEN OCTET_LENGTH(%s) <= %s THEN %s END"
+        "%s o.id, %s, %s, OCTET_LENGTH(%s), CASE WHEN OCTET_LENGTH(%4$s) <= %5$s THEN %6$s END"
             .formatted(
                 either("/*+ NO_BNL() */", ""),
                 bytes("o.queue"),
                 bytes("o.thread_id"),
                 either("o.task", "o.task::text"),
-                StoredRow.TASK_BYTES,
+                ids.isEmpty() ? OutboxTable.SMALL_TASK_BYTES : StoredRow.TASK_BYTES,
                 bytes("o.task"));
     return """
         SELECT %1$s FROM %2$s o
@@ -77,7 +80,7 @@ enum Dialect {
           SELECT %4$s AS thread, MIN(id) AS id FROM %2$s
           WHERE retry_at_ms > 0 AND refusal LIKE 'thread_mismatch: %%' GROUP BY 1
         ) named ON named.thread = %5$s
-        WHERE o.retry_at_ms <= %3$s%8$s
+        WHERE o.retry_at_ms <= %3$s%8$s%9$s
           AND (refused.id IS NULL OR o.id < refused.id) AND (named.id IS NULL OR o.id <= named.id)
         ORDER BY o.id LIMIT %6$s"""
         .formatted(
@@ -86,9 +89,10 @@ enum Dialect {
             nowMs,
             namedThread(),
             ownThread(),
-            OutboxTable.PAGE_ROWS,
+            limit,
             fullQueues.isEmpty() ? "" : " OR " + isFull,
-            fullQueues.isEmpty() ? "" : " AND NOT (" + isFull + ")");
+            fullQueues.isEmpty() ? "" : " AND NOT (" + isFull + ")",
+            ids.isEmpty() ? "" : " AND o.id IN (" + listOf(ids) + ")");
   }
 
   /** The threads of refused rows, and those that a mismatch names, each with its first such row. */
@@ -114,16 +118,21 @@ enum Dialect {
 
   String delete(String table, List<Long> ids) {
     if (this == POSTGRESQL) {
-      return "DELETE FROM %s WHERE id IN (%s)"
-          .formatted(table, ids.stream().map(String::valueOf).collect(Collectors.joining(", ")));
+      return "DELETE FROM %s WHERE id IN (%s)".formatted(table, listOf(ids));
     }
     // With IN, MySQL scans a small table, and waits for the application's open transactions.
+    // The ids ascend, so that two relays lock their rows in the same order and cannot deadlock.
     return "DELETE o FROM (%s) sent STRAIGHT_JOIN %s o FORCE INDEX (PRIMARY) ON o.id = sent.id"
         .formatted(
             ids.stream()
+                .sorted()
                 .map(id -> "SELECT " + id + " AS id")
                 .collect(Collectors.joining(" UNION ALL ")),
             table);
+  }
+
+  private static String listOf(List<Long> ids) {
+    return ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
   }
 
   private String ownThread() {

@@ -17,7 +17,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the statements of an outbox. All but the insert borrow a connection and commit at once. */
 record OutboxTable(DataSource dataSource, String name, Warnings warnings) {
-  static final int PAGE_ROWS = 100;
+  static final int PAGE_ROWS = 1_000;
+
+  /** A page fits into one batch, even with the fields that the relay adds. */
+  private static final int PAGE_BYTES = 8 * 1024 * 1024;
+
+  /** A page of tasks up to this size is always within its limit, so it needs only one query. */
+  static final int SMALL_TASK_BYTES = PAGE_BYTES / PAGE_ROWS;
+
+  /**
+   * The limit of rows after a page of large tasks. MySQL loads a task to measure it, even if the
+   * page has no room.
+   */
+  private static final int LARGE_PAGE_ROWS = 100;
+
   static final int LISTED_THREADS = 10;
   private static final int REFUSAL_CHARACTERS = 1_000;
   private static final int NETWORK_TIMEOUT_MS = 60_000;
@@ -27,6 +40,9 @@ record OutboxTable(DataSource dataSource, String name, Warnings warnings) {
   private static final int INSERT_BYTES = 4 * 1024 * 1024;
 
   record NewRow(@Nullable String threadId, String task) {}
+
+  /** A full page has reached its limit of rows or bytes, so more rows may be due. */
+  record Page(List<StoredRow> rows, boolean isFull, int nextLimit) {}
 
   private interface Work<T> {
     T run(Connection connection) throws SQLException;
@@ -93,26 +109,47 @@ record OutboxTable(DataSource dataSource, String name, Warnings warnings) {
     }
   }
 
-  List<StoredRow> readPage(long nowMs, List<String> fullQueues) throws SQLException {
+  Page readPage(long nowMs, List<String> fullQueues, int limit) throws SQLException {
     return run(
         connection -> {
           warnings.noteRelayed(connection);
-          String sql = Dialect.of(connection).readPage(name, nowMs, fullQueues);
-          return query(connection, sql, OutboxTable::pageOf);
+          Dialect dialect = Dialect.of(connection);
+          String sql = dialect.readPage(name, nowMs, fullQueues, limit, List.of());
+          Page page = pageOf(query(connection, sql, OutboxTable::rowsOf), limit);
+          if (page.rows().stream().allMatch(row -> row.weight() <= SMALL_TASK_BYTES)) {
+            return page;
+          }
+          List<Long> ids = page.rows().stream().map(StoredRow::id).toList();
+          String whole = dialect.readPage(name, nowMs, fullQueues, limit, ids);
+          return new Page(
+              query(connection, whole, OutboxTable::rowsOf), page.isFull(), page.nextLimit());
         });
   }
 
-  private static List<StoredRow> pageOf(ResultSet rows) throws SQLException {
-    var page = new ArrayList<StoredRow>();
+  private static Page pageOf(List<StoredRow> due, int limit) {
+    int count = 0;
+    long bytes = 0;
+    while (count < due.size() && bytes + due.get(count).weight() <= PAGE_BYTES) {
+      bytes += due.get(count++).weight();
+    }
+    return new Page(
+        due.subList(0, count),
+        due.size() == limit || count < due.size(),
+        bytes * LARGE_PAGE_ROWS > (long) PAGE_BYTES * count ? LARGE_PAGE_ROWS : PAGE_ROWS);
+  }
+
+  private static List<StoredRow> rowsOf(ResultSet rows) throws SQLException {
+    var read = new ArrayList<StoredRow>();
     while (rows.next()) {
-      page.add(
+      read.add(
           new StoredRow(
               rows.getLong(1),
               new String(rows.getBytes(2), UTF_8),
               rows.getBytes(3),
-              rows.getBytes(4)));
+              rows.getLong(4),
+              rows.getBytes(5)));
     }
-    return page;
+    return read;
   }
 
   Outbox.Status readStatus() throws SQLException {

@@ -5,9 +5,7 @@ import dev.spool.client.outbox.StoredRow.Malformed;
 import dev.spool.client.outbox.StoredRow.Valid;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,21 +25,23 @@ final class PageRelay {
   /** Workers make room in a full queue all the time, so a longer pause would leave them idle. */
   private static final long FULL_PAUSE_MS = 1_000;
 
+  /**
+   * How long a slow page collects confirmed rows before it deletes them. Spool remembers a row only
+   * for the outbox's window, and a relay that is killed often must still get ahead.
+   */
+  private static final long DELETE_EVERY_MS = 1_000;
+
   private final OutboxTable table;
   private final BatchSender sender;
   private final long dedupWindowMs;
   private final long refusedRetryMs;
   private final AtomicLong relayed = new AtomicLong();
   private final Map<String, Pause> fullQueues = new HashMap<>();
+  private final List<Long> confirmedIds = new ArrayList<>();
+  private long deleteAtMs;
+  private int pageLimit = OutboxTable.PAGE_ROWS;
 
   private record Pause(long retryAtMs, long quietUntilMs) {}
-
-  private record Batch(String queue, List<Valid> rows) {
-    boolean hasThreadOf(Valid row) {
-      return row.threadId() != null
-          && rows.stream().anyMatch(own -> row.threadId().equals(own.threadId()));
-    }
-  }
 
   PageRelay(OutboxTable table, BatchSender sender, long dedupWindowMs, long refusedRetryMs) {
     this.table = table;
@@ -62,16 +62,34 @@ final class PageRelay {
   boolean relayPage(RoundClock round) throws SQLException {
     long nowMs = round.nowMs();
     List<String> full = fullQueues.keySet().stream().filter(name -> isFull(name, nowMs)).toList();
-    List<StoredRow> page = table.readPage(nowMs, full);
+    OutboxTable.Page page = table.readPage(nowMs, full, pageLimit);
+    pageLimit = page.nextLimit();
+    List<Batch> batches = Batch.allOf(withoutMalformed(page.rows(), round));
     var heldThreads = new HashSet<String>();
     var outages = new ArrayList<SpoolException>();
-    for (Batch batch : batchesOf(withoutMalformed(page, round))) {
-      send(batch, round, heldThreads, outages);
+    deleteAtMs = System.currentTimeMillis() + DELETE_EVERY_MS;
+    try {
+      for (Batch batch : batches) {
+        send(batch, round, heldThreads, outages);
+      }
+    } finally {
+      deleteConfirmed();
     }
     if (!outages.isEmpty()) {
       throw outages.get(0);
     }
-    return page.size() == OutboxTable.PAGE_ROWS;
+    return page.isFull();
+  }
+
+  private void deleteConfirmed() throws SQLException {
+    if (confirmedIds.isEmpty()) {
+      return;
+    }
+    List<Long> ids = List.copyOf(confirmedIds);
+    confirmedIds.clear();
+    table.delete(ids);
+    relayed.addAndGet(ids.size());
+    deleteAtMs = System.currentTimeMillis() + DELETE_EVERY_MS;
   }
 
   private List<Valid> withoutMalformed(List<StoredRow> page, RoundClock round) throws SQLException {
@@ -92,25 +110,6 @@ final class PageRelay {
     return rows;
   }
 
-  /** Batches that are sent in turn keep the order of each thread, also across queues. */
-  private static Deque<Batch> batchesOf(List<Valid> rows) {
-    var batches = new ArrayDeque<Batch>();
-    for (Valid row : rows) {
-      Batch last = null;
-      for (Batch batch : batches) {
-        if (batch.queue().equals(row.queue()) || batch.hasThreadOf(row)) {
-          last = batch;
-        }
-      }
-      if (last == null || !last.queue().equals(row.queue())) {
-        last = new Batch(row.queue(), new ArrayList<>());
-        batches.add(last);
-      }
-      last.rows().add(row);
-    }
-    return batches;
-  }
-
   private void send(
       Batch batch, RoundClock round, Set<String> heldThreads, List<SpoolException> outages)
       throws SQLException {
@@ -123,13 +122,15 @@ final class PageRelay {
     if (rows.isEmpty()) {
       return;
     }
+    if (System.currentTimeMillis() >= deleteAtMs) {
+      deleteConfirmed();
+    }
     var rejection = sender.send(batch.queue(), rows.stream().map(Valid::json).toList());
     if (rejection.isEmpty()) {
-      table.delete(rows.stream().map(Valid::id).toList());
-      relayed.addAndGet(rows.size());
+      rows.forEach(row -> confirmedIds.add(row.id()));
     } else if (rows.size() > 1) {
-      for (Valid row : rows) {
-        send(new Batch(batch.queue(), List.of(row)), round, heldThreads, outages);
+      for (Batch part : new Batch(batch.queue(), rows).parts()) {
+        send(part, round, heldThreads, outages);
       }
     } else {
       Valid row = rows.get(0);

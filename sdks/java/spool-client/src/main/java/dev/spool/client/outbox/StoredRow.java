@@ -33,18 +33,25 @@ final class StoredRow {
   private final long id;
   private final String queue;
   private final byte @Nullable [] thread;
+  private final long size;
   private final byte @Nullable [] bytes;
 
   /** The task is null if it is too large to read. */
-  StoredRow(long id, String queue, byte @Nullable [] thread, byte @Nullable [] task) {
+  StoredRow(long id, String queue, byte @Nullable [] thread, long size, byte @Nullable [] task) {
     this.id = id;
     this.queue = queue;
     this.thread = thread;
+    this.size = size;
     this.bytes = task;
   }
 
   long id() {
     return id;
+  }
+
+  /** The bytes that the row takes in a page. A task that is too large is never read. */
+  long weight() {
+    return size > TASK_BYTES ? 0 : size;
   }
 
   @Nullable String threadHex() {

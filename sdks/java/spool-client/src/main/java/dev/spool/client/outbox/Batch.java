@@ -1,0 +1,42 @@
+package dev.spool.client.outbox;
+
+import dev.spool.client.outbox.StoredRow.Valid;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+
+/** The rows of one request. */
+record Batch(String queue, List<Valid> rows) {
+  /** Batches that are sent in turn keep the order of each thread, also across queues. */
+  static List<Batch> allOf(List<Valid> rows) {
+    var batches = new ArrayList<Batch>();
+    var lastOfQueue = new HashMap<String, Integer>();
+    var lastOfThread = new HashMap<String, Integer>();
+    for (Valid row : rows) {
+      int index = lastOfQueue.getOrDefault(row.queue(), -1);
+      if (index < lastOfThread.getOrDefault(row.threadId(), 0)) {
+        index = batches.size();
+        batches.add(new Batch(row.queue(), new ArrayList<>()));
+      }
+      batches.get(index).rows().add(row);
+      lastOfQueue.put(row.queue(), index);
+      if (row.threadId() != null) {
+        lastOfThread.put(row.threadId(), index);
+      }
+    }
+    return batches;
+  }
+
+  /** Parts of 100, 10 or 1 rows, so that one bad row does not cost a request for each row. */
+  List<Batch> parts() {
+    int size = 1;
+    while (size * 10 < rows.size()) {
+      size *= 10;
+    }
+    var parts = new ArrayList<Batch>();
+    for (int start = 0; start < rows.size(); start += size) {
+      parts.add(new Batch(queue, rows.subList(start, Math.min(start + size, rows.size()))));
+    }
+    return parts;
+  }
+}
