@@ -117,6 +117,13 @@ export const plan: readonly PlannedWorkload[] = [
   },
   { workload: 'libraries', sides: spool, rounds: { short: 0, full: 3 }, size: { short: 1, full: 1 } },
   { workload: 'replica-at-rest', sides: spool, rounds: { short: 0, full: 3 }, size: { short: 1, full: 1 } },
+  {
+    workload: 'outbox-relay',
+    sides: spool,
+    moreSides: binlog,
+    rounds: { short: 0, full: 3 },
+    size: { short: 1, full: 1 },
+  },
   { workload: 'empty-queues', sides: spool, rounds: { short: 3, full: 3 }, size: { short: 0.1, full: 1 } },
   {
     workload: 'batches-in-threads',

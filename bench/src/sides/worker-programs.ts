@@ -7,7 +7,7 @@ import { ownCheckout } from '../checkouts.js';
 
 export type Command = readonly [program: string, ...options: string[]];
 
-const run = async (folder: string, [program, ...options]: Command): Promise<void> => {
+export const run = async (folder: string, [program, ...options]: Command): Promise<void> => {
   try {
     await promisify(execFile)(program, options, { cwd: folder });
   } catch (error) {
@@ -15,11 +15,12 @@ const run = async (folder: string, [program, ...options]: Command): Promise<void
   }
 };
 
+export const listLibraries = [
+  'org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath',
+  '-Dmdep.outputFile=target/classpath.txt',
+];
+
 const buildJava = async (checkout: string): Promise<Command> => {
-  const listLibraries = [
-    'org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath',
-    '-Dmdep.outputFile=target/classpath.txt',
-  ];
   await run(path.join(checkout, 'sdks/java/spool-client'), [
     'mvn',
     '-B',

@@ -28,6 +28,7 @@ import { customerShares, smallCustomer } from './limits/shared-starts.js';
 import { otherTypes, takingTurns, urgentTasks } from './limits/task-types.js';
 import { pushInManyQueues, requestsInManyQueues } from './many-queues.js';
 import { callsInThreads, callsWithoutThreads } from './ordinary-calls.js';
+import { outboxRelay } from './outbox-relay.js';
 import { plainRequests } from './plain-requests.js';
 import { queueSettings } from './queue-settings.js';
 import { replicaAtRest } from './replica-at-rest.js';
@@ -74,6 +75,7 @@ export const workloads = {
   'empty-queues': onSpool(emptyQueues),
   'replica-at-rest': onSpool(replicaAtRest),
   libraries: onSpool(libraries),
+  'outbox-relay': onSpool(outboxRelay),
   'requests-in-many-queues': onSpool(requestsInManyQueues),
   'settings-in-many-queues': onSpool(queueSettings({ queueCount: 64, replicas: 1 })),
   'settings-on-three-replicas': onSpool(queueSettings({ queueCount: 8, replicas: 3 })),
