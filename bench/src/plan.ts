@@ -155,6 +155,7 @@ export const plan: readonly PlannedWorkload[] = [
   { workload: 'backlog', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.1, full: 1 } },
   { workload: 'long-thread', sides: spool, rounds: { short: 1, full: 5 }, size: { short: 0.5, full: 1 } },
   { workload: 'lapses', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.5, full: 1 } },
+  { workload: 'bulk-changes', sides: spool, rounds: { short: 0, full: 3 }, size: { short: 1, full: 1 } },
   { workload: 'large-key-tables', sides: binlog, rounds: { short: 0, full: 3 }, size: { short: 1, full: 1 } },
   { workload: 'disk-space', sides: binlog, rounds: { short: 0, full: 1 }, size: { short: 1, full: 1 } },
   { workload: 'urgent-tasks', ...ofLimits },

@@ -7,6 +7,7 @@ import { soak } from '../soak/soak.js';
 import type { Choice } from '../variants.js';
 import { emptyQueues } from './at-rest.js';
 import { backlog, longThread } from './backlogs.js';
+import { bulkChanges } from './bulk-changes.js';
 import { comparison } from './comparison.js';
 import { dayCompletions } from './day-completions.js';
 import { dayQuestions } from './day-questions.js';
@@ -68,6 +69,7 @@ export const workloads = {
   backlog: onAnySide(backlog),
   'long-thread': onAnySide(longThread),
   lapses: onSpool(lapses),
+  'bulk-changes': onSpool(bulkChanges),
   'calls-in-threads': runnable(callsInThreads, openOrdinarySide),
   'calls-without-threads': runnable(callsWithoutThreads, openOrdinarySide),
   'snapshot-in-threads': onSpool(snapshotInThreads),

@@ -8,6 +8,7 @@ import {
   lockDead,
   readDead,
   readDeadPayloads,
+  readDeadQueueIds,
 } from '../../store/dead-tasks/dead-tasks.js';
 import {
   deleteFinished,
@@ -20,7 +21,7 @@ import {
 import { readFirstTokens } from '../../store/dead-tasks/first-runs.js';
 import { keepJoinsOpen } from '../../store/joins/joins.js';
 import { type CoveredTask, storeUndone } from '../../store/operations/operation-tasks.js';
-import { lockQueueShared, type QueueRecord, readQueues } from '../../store/queues/queues.js';
+import { lockQueuesShared, type QueueRecord } from '../../store/queues/queues.js';
 import { idempotencyKeyOf } from '../../store/tasks/task-attributes.js';
 import { knownIds } from '../../store/tasks/task-inserts.js';
 import type { HoldRecord } from '../../store/threads/thread-holds.js';
@@ -40,19 +41,13 @@ export interface LockedDead {
 
 /** Locks dead tasks and their queues for a restart. The result leaves out tasks that are no longer dead. */
 export const lockForRestart = async (sql: Sql, ids: readonly string[]): Promise<LockedDead> => {
-  const [seen, firstTokens] = await Promise.all([readDead(sql, ids), readFirstTokens(sql, ids)]);
-  const records = await readQueues(
-    sql,
-    [...seen.values()].map(({ queueId }) => queueId),
-  );
-  const queues = new Map<number, QueueRecord>();
-  for (const { name } of [...records.values()].toSorted((left, right) => left.id - right.id)) {
-    const queue = await lockQueueShared(sql, name);
-    if (queue !== null) queues.set(queue.id, queue);
-  }
+  const [queueIds, firstTokens] = await Promise.all([readDeadQueueIds(sql, ids), readFirstTokens(sql, ids)]);
+  const [queues, locked] = await Promise.all([
+    lockQueuesShared(sql, queueIds.values()),
+    lockDead(sql, [...queueIds.keys()]),
+  ]);
   const dead = new Map<string, RestartableTask>();
-  for (const [id, task] of await lockDead(sql, [...seen.keys()]))
-    dead.set(id, { firstToken: firstTokens.get(id) ?? null, ...task });
+  for (const [id, task] of locked) dead.set(id, { firstToken: firstTokens.get(id) ?? null, ...task });
   // Lock the joins now: they come before threads in the lock order, and the caller may lock threads next.
   await keepJoinsOpen(sql, [...dead.values()]);
   return { dead, queues };

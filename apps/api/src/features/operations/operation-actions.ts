@@ -10,7 +10,6 @@ import { changeHolds, type HoldDecision } from '../../core/change/thread-holds.j
 import { loadLockedTasks, type LockedTask, type LockedTasks } from '../../core/change/locked-tasks.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { countWithin } from '../../shared/collections.js';
 import { type DeadTaskRecord, lockDead } from '../../store/dead-tasks/dead-tasks.js';
 import { readFinished } from '../../store/tasks/finished-tasks.js';
 import {
@@ -79,21 +78,14 @@ export const failureOf = (covered: CoveredTask, code: OperationFailureCode): Sub
 
 const taskIdsOf = (covered: readonly CoveredTask[]): string[] => covered.map(({ taskId }) => taskId);
 
-/** The maximum total payload size of the tasks that one transaction restarts. */
-const payloadBytesAtOnce = 8 * 1024 * 1024;
-
 /** Restarts dead tasks in order (R9). Their scheduled times never decrease, even if the clock steps back. */
 const restart: Action = {
   async apply({ transaction, operation }, pending) {
     const { dead, queues } = await lockForRestart(transaction.sql, taskIdsOf(pending));
-    const present = pending.flatMap((covered) => {
+    const restarting = pending.flatMap((covered) => {
       const record = dead.get(covered.taskId);
       return record === undefined ? [] : { ...record, covered };
     });
-    const restarting = present.slice(
-      0,
-      countWithin(present, payloadBytesAtOnce, ({ payloadBytes }) => payloadBytes),
-    );
     const gone = await goneOutcomes(transaction.sql, pending, dead);
     if (restarting.length === 0) return { outcomes: gone };
     const restarts = await restartDead(transaction, restarting, queues, {

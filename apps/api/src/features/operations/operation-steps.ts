@@ -45,6 +45,7 @@ import {
   threadActions,
   type WorkDone,
 } from './operation-actions.js';
+import { withinStepBytes } from './step-size.js';
 
 const actions: Readonly<Record<OperationAction, Action>> = {
   ...deadTaskActions,
@@ -104,15 +105,14 @@ export const withStepsToTake = async (
   operations: readonly OperationRecord[],
 ): Promise<OperationRecord[]> => {
   if (operations.length === 0) return [];
-  const counts = await readOperationCounts(sql, idsOf(operations));
-  const nowUs = (await readClock(sql)) * 1_000;
+  const [counts, nowMs] = await Promise.all([readOperationCounts(sql, idsOf(operations)), readClock(sql)]);
   const due: OperationRecord[] = [];
   for (const operation of operations) {
     const counted = counts.get(operation.id);
     // Skip unknown actions. They come from a newer release, and the newer replicas carry them out.
     if (counted === undefined || !isKnownAction(operation.action)) continue;
     const snapshot = await readSnapshot(sql, operation, counted);
-    if (decideOperation(snapshot, { nowUs, limit: 1 }).kind !== 'wait') due.push(operation);
+    if (decideOperation(snapshot, { nowUs: nowMs * 1_000, limit: 1 }).kind !== 'wait') due.push(operation);
   }
   return due;
 };
@@ -139,9 +139,9 @@ export const stepOperation = async (
   const { sql } = transaction;
   const operation = await lockOperationUnlessBusy(sql, operationId);
   if (operation === null) return 'idle';
-  const counts = (await readOperationCounts(sql, [operationId])).get(operationId);
+  const [sums, nowMs] = await Promise.all([readOperationCounts(sql, [operationId]), readClock(sql)]);
+  const counts = sums.get(operationId);
   if (counts === undefined) return 'idle';
-  const nowMs = await readClock(sql);
   const result = await takeStep({ transaction, operation, nowMs }, counts, limit);
   // Tell the event streams explicitly that tasks have changed. The streams detect changes by watching counters, and a
   // step that sets a scheduled time, a priority or a hold may change no counter.
@@ -212,8 +212,9 @@ const recordOutcomes = (
 };
 
 const work = async (step: Step, limit: number): Promise<StepResult> => {
-  const { transaction, operation } = step;
-  const pending = await readNextTasks(transaction.sql, operation, limit);
+  const { operation } = step;
+  const { sql } = step.transaction;
+  const pending = await withinStepBytes(sql, await readNextTasks(sql, operation, limit));
   return saveWork(step, await actions[operation.action].apply(step, pending));
 };
 
@@ -235,7 +236,8 @@ const workByGroup = async (
     return saveOperation(step, { state: awaitsCanary(groups) ? 'canary' : 'paused' });
   }
   const places = picked.map(({ task }) => task.place);
-  const done = await actions.restart.apply(step, await readAtPlaces(sql, id, places));
+  const pending = await withinStepBytes(sql, await readAtPlaces(sql, id, places));
+  const done = await actions.restart.apply(step, pending);
   const restarted = new Set(
     done.outcomes.filter(({ outcome }) => outcome === 'restarted').map(({ place }) => place),
   );
@@ -264,8 +266,9 @@ const readNextToUndo = (sql: Sql, operation: OperationRecord, limit: number): Pr
   });
 
 const undo = async (step: Step, limit: number): Promise<StepResult> => {
-  const { transaction, operation } = step;
-  const processed = await readNextToUndo(transaction.sql, operation, limit);
+  const { operation } = step;
+  const { sql } = step.transaction;
+  const processed = await withinStepBytes(sql, await readNextToUndo(sql, operation, limit));
   const last = processed.at(-1);
   if (last === undefined) return saveOperation(step, { undo: 'completed' });
   const undone = (await actions[operation.action].undo?.(step, processed)) ?? 0;

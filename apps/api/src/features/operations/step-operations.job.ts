@@ -20,8 +20,8 @@ import {
   type StepResult,
   withStepsToTake,
 } from './operation-steps.js';
+import { nextStepSize, stepLimits } from './step-size.js';
 
-const tasksPerStep = 100;
 const pageSize = 100;
 const longestPauseMs = 200;
 /**
@@ -41,6 +41,9 @@ const findDue = async (sql: Sql, kind: number, afterId: string) => {
 @Injectable()
 export class OperationStepper {
   private readonly processed;
+  private readonly stepSizes = new Map<OperationAction, number>();
+  /** `busyMs` of the replica's transactions at the end of the last step. */
+  private seenBusyMs = 0;
 
   constructor(
     private readonly transactions: TaskTransactions,
@@ -57,15 +60,26 @@ export class OperationStepper {
       this.processed.inc({ action, result }, counts[result] ?? 0);
   }
 
-  /** Takes a step and pauses for as long as it took, so that bulk work leaves half of the time to other calls. */
-  async stepGently(id: string, action: OperationAction): Promise<StepResult> {
-    const startedAt = performance.now();
+  /**
+   * Takes a step, and then pauses for as long as the replica's other transactions have run since the last step. The
+   * pause is no longer than the step, so bulk work leaves half of the time to a busy replica, and none to an idle one.
+   * An operation with a rate limit always pauses, because it would otherwise take many steps of a few tasks each.
+   */
+  async stepGently(id: string, action: OperationAction, hasRateLimit = false): Promise<StepResult> {
     // Error groups keep error text from their tasks until the groups are next updated. This step may mark the erasure
     // as complete, so update the groups first to remove the text of erased tasks.
     if (action === 'erase') await this.errorGroups.catchUp();
-    const progress = await this.step(id, tasksPerStep);
-    if (progress !== 'idle') this.count(action, progress);
-    await pause(Math.min(performance.now() - startedAt, longestPauseMs));
+    const startedAt = performance.now();
+    const progress = await this.step(id, this.stepSizes.get(action) ?? stepLimits.fewest);
+    if (progress === 'idle') return progress;
+    const tookMs = performance.now() - startedAt;
+    const { done = 0, failed = 0, undone = 0 } = progress;
+    this.stepSizes.set(action, nextStepSize(done + failed + undone, tookMs));
+    this.count(action, progress);
+    const othersMs = this.transactions.busyMs - this.seenBusyMs;
+    this.seenBusyMs += othersMs;
+    const pauseMs = Math.min(hasRateLimit ? tookMs : othersMs, tookMs, longestPauseMs);
+    if (pauseMs > 0) await pause(pauseMs);
     return progress;
   }
 
@@ -150,10 +164,10 @@ export class StepOperations implements Job {
     for (;;) {
       const afterId = this.steppedToId;
       const { due, lastId } = await this.database.read((sql) => findDue(sql, attention.work, afterId));
-      for (const { id, action } of due) {
+      for (const { id, action, ratePerSecond } of due) {
         if (performance.now() > deadline) return taken;
         this.steppedToId = id;
-        if ((await this.stepper.stepGently(id, action)) !== 'idle') taken += 1;
+        if ((await this.stepper.stepGently(id, action, ratePerSecond !== null)) !== 'idle') taken += 1;
       }
       this.steppedToId = lastId ?? '0';
       if (lastId === undefined) return taken;

@@ -61,6 +61,7 @@ const columns =
 export const selectDeadById = `SELECT ${columns} FROM ${joinById}`;
 const lockDeadById = `${selectDeadById} FOR UPDATE`;
 const selectDeadPayloads = `SELECT d.id, d.payload FROM ${joinById}`;
+const selectDeadQueueIds = `SELECT d.id, d.queue_id FROM ${joinById}`;
 const deleteDeadById = `DELETE d FROM ${joinById}`;
 const selectExpiredDead = `
   SELECT d.id FROM dead_tasks d FORCE INDEX (dead_tasks_by_queue)
@@ -103,6 +104,12 @@ export const insertDead = async (sql: Sql, deaths: readonly TaskDeath[]): Promis
 /** Reads dead tasks without a lock. */
 export const readDead = async (sql: Sql, ids: readonly string[]): Promise<Map<string, DeadTaskRecord>> =>
   ids.length === 0 ? new Map() : byId(await sql.rows<DeadTaskRow>(selectDeadById, [idList(ids)]));
+
+/** Returns a map from dead task id to the id of its queue. Takes no lock. */
+export const readDeadQueueIds = async (sql: Sql, ids: readonly string[]): Promise<Map<string, number>> => {
+  const rows = await sql.rows<{ id: string; queue_id: number }>(selectDeadQueueIds, [idList(ids)]);
+  return new Map(rows.map((row) => [row.id, row.queue_id]));
+};
 
 /** Locks dead tasks in the order of their ids. */
 export const lockDead = async (sql: Sql, ids: readonly string[]): Promise<Map<string, DeadTaskRecord>> =>

@@ -268,6 +268,25 @@ const readCovered = async (
 export const readPending = (sql: Sql, operationId: string, limit: number): Promise<CoveredTask[]> =>
   readCovered(sql, selectPending, [operationId, limit]);
 
+const bytesIn = (table: string): string =>
+  `(SELECT p.payload_bytes FROM ${table} p FORCE INDEX (PRIMARY) WHERE p.id = j.id)`;
+const selectPayloadBytes = `
+  SELECT j.id, COALESCE(${['dead_tasks', 'tasks', 'finished_tasks'].map(bytesIn).join(', ')}) AS bytes
+  FROM ${idTable} j HAVING bytes > ?`;
+
+/** Returns a map from task id to the size of its payload, for the tasks whose payload is larger than `aboveBytes`. */
+export const readLargePayloadSizes = async (
+  sql: Sql,
+  taskIds: readonly string[],
+  aboveBytes: number,
+): Promise<Map<string, number>> => {
+  const rows = await sql.rows<{ id: string; bytes: number | string }>(selectPayloadBytes, [
+    idList(taskIds),
+    aboveBytes,
+  ]);
+  return new Map(rows.map(({ id, bytes }) => [id, Number(bytes)]));
+};
+
 /** The few fields needed to track a task in an operation through its restarts. */
 export interface BriefTask {
   readonly place: number;
