@@ -262,7 +262,7 @@ export const markOperationChanged = async (
   const rows = await sql.rows<{ queue_id: number }>(selectSomeQueueIds, [operationId, maxMarkedQueues + 1]);
   const areMarked = rows.length > 0 && rows.length <= maxMarkedQueues;
   const queueIds = areMarked ? rows.map(({ queue_id }) => queue_id) : [noQueueInParticular];
-  for (const kind of kinds) await markChanged(sql, kind, queueIds);
+  await Promise.all(kinds.map((kind) => markChanged(sql, kind, queueIds)));
 };
 
 const selectQueueNames =

@@ -168,7 +168,7 @@ export const insertRestarted = async (
     successor: newId,
     token: firstToken,
   }));
-  for (const list of rowLists(rows)) await sql.change(copyDeadToFinished, [list]);
+  await deferRows(sql, copyDeadToFinished, rows);
 };
 
 /** Returns restarted tasks to the DLQ as they were, with their time of death and their error group. */
