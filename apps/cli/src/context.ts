@@ -187,6 +187,8 @@ export const readSettings = async (options: GlobalOptions, terminal: Terminal) =
 /** The context of a running command. */
 export interface CommandContext {
   readonly client: SpoolClient;
+  /** For calls whose responses have payloads that the command does not read. Keeping their numbers would parse each three times. */
+  readonly plainClient: SpoolClient;
   /** A further client, whose calls pass a middleware. */
   readonly clientWith: (middleware: CallMiddleware) => SpoolClient;
   readonly url: string;
@@ -242,23 +244,19 @@ export const withContext =
     const { url, apiKey } = await readSettings(options, terminal);
     const output = new Output(terminal, options.json === true);
     // A person waits for the command: an enqueue gives up as early as a read.
-    const clientWith = (...middleware: CallMiddleware[]) =>
-      new SpoolClient({
-        url,
-        apiKey,
-        retry: { retries: 4 },
-        json: 'text',
-        logger: loggerOf(output),
-        middleware: [...middleware, parsingExactly],
-      });
+    const common = { url, apiKey, retry: { retries: 4 }, logger: loggerOf(output) };
+    const clientWith = (middleware: CallMiddleware) =>
+      new SpoolClient({ ...common, json: 'text', middleware: [middleware, parsingExactly] });
     let mayHaveChanged = false;
-    const client = clientWith((call, next) => {
+    const noteChange: CallMiddleware = (call, next) => {
       mayHaveChanged = call.method !== 'GET';
       return next();
-    });
+    };
+    const client = clientWith(noteChange);
+    const plainClient = new SpoolClient({ ...common, middleware: [noteChange] });
     try {
       const serverNowMs = serverTimeOf(url, terminal.signal);
-      const context = { client, clientWith, url, serverNowMs, output, signal: terminal.signal };
+      const context = { client, plainClient, clientWith, url, serverNowMs, output, signal: terminal.signal };
       const values = await resolveRelative(command, given.slice(0, -1), serverNowMs);
       // To TypeScript, a slice of a tuple is an array.
       await run(context, ...(values as Given));

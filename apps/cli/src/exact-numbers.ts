@@ -19,12 +19,13 @@ export const numbersKeptBy = ({ exactNumbers }: NumberOptions): KeepsNumber =>
 /** Compact JSON. `JSON.stringify` would change the exact numbers. */
 export const jsonOf = (value: unknown): string => JsonText.from(value).text;
 
-/** Replaces parts of a value in place. It does not recurse, because the depth of an input is checked later. */
+/** Replaces parts of a value in place. */
 const replaceParts = (value: unknown, replace: (part: unknown) => unknown): unknown => {
   const root = [value];
   const containers: object[] = [root];
   for (const container of containers)
-    for (const [key, part] of Object.entries<unknown>({ ...container })) {
+    for (const key of Array.isArray(container) ? container.keys() : Object.keys(container)) {
+      const part: unknown = Reflect.get(container, key);
       const other = replace(part);
       if (other !== part) Reflect.set(container, key, other);
       else if (typeof part === 'object' && part !== null) containers.push(part);
@@ -73,6 +74,10 @@ export const prepare = (value: unknown): PreparedJson => {
   // A JsonText is an object, but must not count as a level.
   return prepared.issue === null ? prepared : new PreparedJson(withoutTexts(value), () => jsonOf(value));
 };
+
+/** The text of a valid value. The constructor of a JsonText would parse it once more. */
+export const textOfPrepared = ({ text }: PreparedJson): JsonText =>
+  Object.assign(new JsonText('0'), { text });
 
 /** Whether a value is a JSON object, and not an exact number. */
 export const hasMembers = (value: unknown): value is Readonly<Record<string, unknown>> =>

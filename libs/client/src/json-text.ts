@@ -2,11 +2,11 @@ import { findNumberTextIssue, isPlainNumber, maxNumberCharacters, replaceNumbers
 import { brand } from './errors.js';
 import { isRecord } from './json.js';
 import {
+  exactNumbersIn,
   isDataName,
   isMapName,
   layOut,
   mayExceedDouble,
-  numbersIn,
   quoteLongNumbers,
   replaceData,
 } from './json-tokens.js';
@@ -49,7 +49,8 @@ export class JsonText {
    * keep them, because it writes the result of {@link parse}.
    */
   static from(value: unknown): JsonText {
-    return new JsonText(serialize(value).text);
+    // The constructor would parse a text that is known to be JSON.
+    return Object.assign(new JsonText('0'), { text: serialize(value).text });
   }
 
   /** Parses the text. A number that a double cannot hold is returned as a string. */
@@ -126,11 +127,11 @@ export const serialize = (value: unknown): Serialized => {
   const parts = frame.split(`"${placeholder}"`);
   if (parts.length !== texts.length + 1)
     throw new TypeError('A toJSON method cannot pass a JsonText to JSON.stringify: use JsonText.from.');
-  const isExact = texts.some((text) => !numbersIn(text).every(isPlainNumber));
+  const isExact = texts.some((text) => exactNumbersIn(text).length > 0);
   return {
     text: parts.map((part, index) => part + (texts[index] ?? '')).join(''),
     isExact,
-    roundedIssue: isExact ? firstIssueOf(numbersIn(frame)) : null,
+    roundedIssue: isExact ? firstIssueOf(exactNumbersIn(frame)) : null,
   };
 };
 
@@ -141,7 +142,7 @@ export const serialize = (value: unknown): Serialized => {
 export const standInOf = ({ text, isExact, roundedIssue }: Serialized): unknown => {
   if (!isExact) return JSON.parse(text);
   const issue =
-    roundedIssue ?? firstIssueOf(numbersIn(text).filter(({ length }) => length > maxNumberCharacters));
+    roundedIssue ?? firstIssueOf(exactNumbersIn(text).filter(({ length }) => length > maxNumberCharacters));
   if (issue !== null) throw new TypeError(issue);
   return JSON.parse(
     replaceNumbers(text, (number) => (isPlainNumber(number) ? number : `"${number.slice(2)}"`)),

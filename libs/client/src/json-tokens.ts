@@ -1,7 +1,7 @@
 /**
  * Finds and replaces the tokens of a valid JSON text. `JSON.parse` of Node 20 gives no access to the source of a value.
  */
-import { findNumberTextIssue, replaceNumbers } from '@spool/contracts';
+import { findNumberTextIssue, isPlainNumber, looksPlain, replaceNumbers } from '@spool/contracts';
 
 const string = /"[^"\\]*(?:\\.[^"\\]*)*"/.source;
 const tokens = new RegExp(`${string}|[{[]\\s*[}\\]]|[{}[\\],:]|\\s+`, 'g');
@@ -17,12 +17,17 @@ export const isDataName = (name: string): boolean =>
 export const isMapName = (name: string): boolean =>
   name === 'headers' || name === 'before' || name === 'after';
 
-export const numbersIn = (text: string): string[] => {
+/** The numbers of a text that only an exact request keeps. */
+export const exactNumbersIn = (text: string): string[] => {
   const numbers: string[] = [];
-  replaceNumbers(text, (number) => {
-    numbers.push(number);
-    return number;
-  });
+  replaceNumbers(
+    text,
+    (number) => {
+      if (!isPlainNumber(number)) numbers.push(number);
+      return number;
+    },
+    looksPlain,
+  );
   return numbers;
 };
 

@@ -57,7 +57,7 @@ export const findNumberTextIssue = (text: string): string | null => {
   return isKept ? null : 'This number has more digits than JSON consumers keep: send it as a string.';
 };
 
-/** The path is in reverse. Recursion is safe, because it ends at the limit of levels. */
+/** Recursion is safe, because it ends at the limit of levels. */
 const issueWithin = (value: unknown, level: number): JsonIssue | null => {
   if (typeof value === 'number') {
     const message = findNumberIssue(value);
@@ -66,12 +66,17 @@ const issueWithin = (value: unknown, level: number): JsonIssue | null => {
   if (typeof value !== 'object' || value === null) return null;
   if (level >= limits.payloadLevels)
     return { path: [], message: `Nesting may go ${limits.payloadLevels} levels deep: flatten the value.` };
-  const children: unknown[] = Array.isArray(value) ? value : Object.values(value);
-  for (let index = 0; index < children.length; index += 1) {
-    const issue = issueWithin(children[index], level + 1);
-    if (issue === null) continue;
-    issue.path.push(Array.isArray(value) ? index : (Object.keys(value)[index] ?? ''));
-    return issue;
+  if (Array.isArray(value)) {
+    for (let index = 0; index < value.length; index += 1) {
+      const issue = issueWithin(value[index], level + 1);
+      if (issue !== null) return { ...issue, path: [index, ...issue.path] };
+    }
+    return null;
+  }
+  // Object.values would take three times as long for a large payload.
+  for (const name in value) {
+    const issue = issueWithin((value as Record<string, unknown>)[name], level + 1);
+    if (issue !== null && Object.hasOwn(value, name)) return { ...issue, path: [name, ...issue.path] };
   }
   return null;
 };
@@ -80,10 +85,7 @@ const issueWithin = (value: unknown, level: number): JsonIssue | null => {
  * Finds the first part of a parsed JSON value that would not come out as it went in: a number that JSON consumers
  * would change, or nesting beyond the limit. Null when there is none.
  */
-export const findJsonIssue = (root: unknown): JsonIssue | null => {
-  const issue = issueWithin(root, 0);
-  return issue === null ? null : { ...issue, path: issue.path.toReversed() };
-};
+export const findJsonIssue = (root: unknown): JsonIssue | null => issueWithin(root, 0);
 
 /** A JSON value in a request that was checked and written as compact text before its validation. */
 export class PreparedJson {
@@ -147,12 +149,20 @@ const upperE = 0x45;
 const backslash = 0x5c;
 const lowerE = 0x65;
 
-const startsNumber = (code: number): boolean => (code >= zero && code <= nine) || code === minus;
+export const startsNumber = (code: number): boolean => (code >= zero && code <= nine) || code === minus;
 
 const continuesNumber = (code: number): boolean =>
   startsNumber(code) || code === point || code === lowerE || code === upperE || code === plus;
 
-const endOfString = (json: string, start: number): number => {
+/** The offset behind the number that begins at `start` of a valid JSON text. */
+export const endOfNumber = (json: string, start: number): number => {
+  let at = start + 1;
+  while (at < json.length && continuesNumber(json.charCodeAt(at))) at += 1;
+  return at;
+};
+
+/** The same for a string. */
+export const endOfString = (json: string, start: number): number => {
   for (let at = json.indexOf('"', start + 1); at >= 0; at = json.indexOf('"', at + 1)) {
     let before = at - 1;
     while (json.charCodeAt(before) === backslash) before -= 1;
@@ -161,8 +171,36 @@ const endOfString = (json: string, start: number): number => {
   return json.length;
 };
 
-/** Replaces each number of a valid JSON text, in order. All other characters stay. */
-export const replaceNumbers = (json: string, replace: (number: string) => string): string => {
+/** A double keeps any 15 digits. */
+const keptDigits = 15;
+
+/**
+ * Whether the characters of a number alone show that it is {@link isPlainNumber plain}: it is short, and has no exponent
+ * and no needless zero. That holds for most numbers, and takes a small part of the time of a conversion.
+ */
+export const looksPlain = (json: string, start: number, end: number): boolean => {
+  if (end - start > keptDigits) return false;
+  let hasPoint = false;
+  for (let at = start; at < end; at += 1) {
+    const code = json.charCodeAt(at);
+    if (code > nine) return false;
+    hasPoint ||= code === point;
+  }
+  const first = json.charCodeAt(start) === minus ? start + 1 : start;
+  if (!hasPoint) return first === start || json.charCodeAt(first) !== zero;
+  // JavaScript writes a smaller number with an exponent.
+  return (
+    json.charCodeAt(end - 1) !== zero &&
+    (json.charCodeAt(first) !== zero || !json.startsWith('0.000000', first))
+  );
+};
+
+/** Replaces each number of a valid JSON text, in order, unless `skips` holds for it. All other characters stay. */
+export const replaceNumbers = (
+  json: string,
+  replace: (number: string) => string,
+  skips?: typeof looksPlain,
+): string => {
   let replaced = '';
   let copied = 0;
   let at = 0;
@@ -171,7 +209,8 @@ export const replaceNumbers = (json: string, replace: (number: string) => string
     const code = json.charCodeAt(at);
     at = code === quote ? endOfString(json, at) : at + 1;
     if (!startsNumber(code)) continue;
-    while (at < json.length && continuesNumber(json.charCodeAt(at))) at += 1;
+    at = endOfNumber(json, start);
+    if (skips?.(json, start, at) === true) continue;
     const number = json.slice(start, at);
     const other = replace(number);
     if (other === number) continue;

@@ -29,7 +29,7 @@ describe('A JSON text', () => {
     const opened = '['.repeat(100_000);
     expect(parseJson(opened)).toMatchObject({ issue: expect.stringContaining('not valid JSON') });
     expect(parseJson(`${opened}1e400${']'.repeat(100_000)}`)).toMatchObject({
-      issue: expect.stringContaining('too large'),
+      issue: expect.stringContaining('100 levels deep'),
     });
   });
 });

@@ -1,58 +1,23 @@
-import { findNumberTextIssue, maxNumberCharacters } from '@spool/contracts';
-import { createScanner, printParseErrorCode, visit } from 'jsonc-parser';
+import { printParseErrorCode, visit } from 'jsonc-parser';
 import { messageOf } from '../errors.js';
-import { noNumber, parseExact, type KeepsNumber } from '../exact-numbers.js';
+import { parseExact, type KeepsNumber } from '../exact-numbers.js';
+import { scanJson } from './json-scan.js';
 import { fileError, lineAt, readTextFile, type ParsedFile } from './text.js';
 
 /** A value, or the issue of its text with the line in that text. */
 export type ParsedJson = { readonly value: unknown } | { readonly issue: string; readonly line: number };
-
-const shownCharacters = 50;
-
-const findIssueOfNumber = (number: string, keeps?: KeepsNumber): string | null => {
-  const issue = findNumberTextIssue(number);
-  if (issue === null || keeps === undefined || number.length > maxNumberCharacters) return issue;
-  return keeps(number) ? null : `${issue} To keep the number as it is written, add --exact-numbers.`;
-};
-
-/** Finds the first number that JSON.parse changes, or member that it drops. The scanner takes any depth, unlike `visit`. */
-const findLoss = (text: string, keeps?: KeepsNumber): ParsedJson | null => {
-  const scanner = createScanner(text, true);
-  const objects: Set<string>[] = [];
-  const lossAt = (offset: number, token: string, issue: string): ParsedJson => ({
-    issue: `${token.slice(0, shownCharacters)}: ${issue}`,
-    line: lineAt(text, offset),
-  });
-  let [key, keyOffset] = ['', 0];
-  for (scanner.scan(); scanner.getTokenOffset() < text.length; scanner.scan()) {
-    const [offset, value] = [scanner.getTokenOffset(), scanner.getTokenValue()];
-    const first = text.charAt(offset);
-    if (first === '{') objects.push(new Set());
-    else if (first === '}') objects.pop();
-    else if (first === '"') [key, keyOffset] = [value, offset];
-    else if (first === ':') {
-      if (objects.at(-1)?.has(key) === true)
-        return lossAt(keyOffset, JSON.stringify(key), 'This field appears twice: send each field once.');
-      objects.at(-1)?.add(key);
-    } else if (first === '-' || (first >= '0' && first <= '9')) {
-      const issue = findIssueOfNumber(value, keeps);
-      if (issue !== null) return lossAt(offset, value, issue);
-    }
-  }
-  return null;
-};
 
 interface SyntaxIssue {
   readonly code: ReturnType<typeof printParseErrorCode>;
   readonly offset: number;
 }
 
-/** The comments of a text up to its first other error, and that error. JSON.parse does not always tell a position. */
+/** The first and the last issue of a text, up to the first that is no comment. JSON.parse does not always tell a position. */
 const syntaxIssuesOf = (text: string): SyntaxIssue[] => {
   const issues: SyntaxIssue[] = [];
   const onError = (error: Parameters<typeof printParseErrorCode>[0], offset: number): void => {
     const code = printParseErrorCode(error);
-    issues.push({ code, offset });
+    issues[Math.min(issues.length, 1)] = { code, offset };
     if (code !== 'InvalidCommentToken') throw new SyntaxError(code);
   };
   try {
@@ -77,8 +42,8 @@ const findTrailingComma = (text: string, { code, offset }: SyntaxIssue): number 
 };
 
 /**
- * Parses JSON as the service does: it refuses a number that would change, and a member that is there twice. `keeps` is
- * given for a text with a payload or a result.
+ * Parses JSON as the service does: it refuses a number that would change, a member that is there twice, and deep
+ * nesting. `keeps` is given for a text with a payload or a result.
  */
 export const parseJson = (text: string, keeps?: KeepsNumber): ParsedJson => {
   let value: unknown;
@@ -100,8 +65,9 @@ export const parseJson = (text: string, keeps?: KeepsNumber): ParsedJson => {
       line: lineAt(text.trimEnd(), first?.offset ?? 0),
     };
   }
-  const isPlain = keeps === undefined || keeps === noNumber;
-  return findLoss(text, keeps) ?? { value: isPlain ? value : parseExact(text, keeps) };
+  const scan = scanJson(text, value, keeps);
+  if ('issue' in scan) return { issue: scan.issue, line: lineAt(text, scan.offset) };
+  return { value: scan.hasExactNumbers ? parseExact(text, keeps) : value };
 };
 
 /** The line of the last key of a path, each searched behind the one before it. */
@@ -111,9 +77,12 @@ const lineOfPath = (text: string, path: readonly PropertyKey[]): number =>
     path.reduce<number>((from, key) => Math.max(from, text.indexOf(JSON.stringify(key), from)), 0),
   );
 
+/** Such a file has the settings of one queue, or the profiles. */
+const maxJsonFileMiB = 1;
+
 /** Reads the value of a JSON file. Throws a usage error that names the line. */
 export const readJsonFile = async (file: string): Promise<ParsedFile> => {
-  const text = await readTextFile(file);
+  const text = await readTextFile(file, maxJsonFileMiB);
   const parsed = parseJson(text);
   if ('issue' in parsed) throw fileError(file, parsed.line, parsed.issue);
   return { value: parsed.value, lineOf: (path) => lineOfPath(text, path) };

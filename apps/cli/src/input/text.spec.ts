@@ -46,10 +46,10 @@ describe('A file', () => {
     });
   });
 
-  it('is refused if it is a directory, or larger than 64 MiB', async () => {
+  it('is refused if it is a directory, or larger than 16 MiB', async () => {
     await expect(readTextFile(await folder)).rejects.toThrow('it is a directory');
     const file = path.join(await folder, 'large.yaml');
-    await writeFile(file, Buffer.alloc(64 * 1024 * 1024 + 1, ' '));
-    await expect(readTextFile(file)).rejects.toThrow('larger than 64 MiB');
+    await writeFile(file, Buffer.alloc(16 * 1024 * 1024 + 1, ' '));
+    await expect(readTextFile(file)).rejects.toThrow('larger than 16 MiB');
   });
 });

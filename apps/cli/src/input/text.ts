@@ -57,16 +57,19 @@ export const openFile = async (file: string): Promise<{ stream: Readable; size: 
   }
 };
 
-const maxFileCharacters = 64 * 1024 * 1024;
+export const mebibyte = 1024 * 1024;
+export const maxFileMiB = 16;
 
-/** Reads a whole file of up to 64 MiB. Throws a usage error if it cannot be read, or is no text. */
-export const readTextFile = async (file: string): Promise<string> => {
+/** Reads a whole file. Throws a usage error if it cannot be read, is too large, or is no text. */
+export const readTextFile = async (file: string, maxMiB = maxFileMiB): Promise<string> => {
   const { stream } = await openFile(file);
   let text = '';
+  let bytes = 0;
   try {
     for await (const part of decode(stream)) {
       text += part;
-      if (text.length > maxFileCharacters) throw new Error('it is larger than 64 MiB.');
+      bytes += Buffer.byteLength(part);
+      if (bytes > maxMiB * mebibyte) throw new Error(`it is larger than ${maxMiB} MiB.`);
     }
   } catch (error) {
     throw unreadableFile(file, error);

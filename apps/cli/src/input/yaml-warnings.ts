@@ -1,8 +1,8 @@
 /** Valid YAML that loses a part of what its writer may have meant as text. */
-import { isMap, isScalar, visit, type Document } from 'yaml';
+import { isScalar, visit, type Document } from 'yaml';
 
 /** A comment usually has a space and words behind its `#`. */
-const doubtfulComment = /^[ \t]*#(?:[^\s#]|\s*\d+\s*$)/;
+const doubtfulComment = /[ \t]*#(?:[^\s#]|[^\S\n]*\d+[^\S\n]*(?![^\n]))/y;
 
 /** The messages quote nothing, because the text may be a secret. */
 export const findCutTexts = (document: Document, text: string): { offset: number; message: string }[] => {
@@ -11,26 +11,27 @@ export const findCutTexts = (document: Document, text: string): { offset: number
     Scalar: (_, { type, value, source, range }) => {
       const offset = range?.[1] ?? 0;
       const isBareText = type === 'PLAIN' && (typeof value === 'string' || source === '');
-      if (isBareText && doubtfulComment.test(text.slice(offset).split('\n', 1)[0] ?? ''))
+      doubtfulComment.lastIndex = offset;
+      if (isBareText && doubtfulComment.test(text))
         found.push({
           offset,
           message:
             'YAML reads the rest of this line as a comment, from the # on. If the # belongs to the value, put the whole value in quotes.',
         });
     },
-    Pair: (_, { key, value }, parents) => {
-      const map = parents.at(-1);
-      if (value !== null || !isScalar(key) || !isMap(map) || map.flow !== true) return;
+    Map: (_, { flow, items }) => {
       // `{ a, b }` is a list of names.
-      if (map.items.some((pair) => isScalar(pair.value)))
-        found.push({
-          offset: key.range?.[0] ?? 0,
-          message:
-            'A comma ends a value within { }, so YAML reads the text behind the comma as a key. If the comma belongs to the value, put the whole value in quotes.',
-        });
+      if (flow !== true || !items.some(({ value }) => isScalar(value))) return;
+      for (const { key, value } of items)
+        if (value === null && isScalar(key))
+          found.push({
+            offset: key.range?.[0] ?? 0,
+            message:
+              'A comma ends a value within { }, so YAML reads the text behind the comma as a key. If the comma belongs to the value, put the whole value in quotes.',
+          });
     },
   });
-  return found;
+  return found.sort((left, right) => left.offset - right.offset);
 };
 
 const thousands = /^[1-9]\d{0,2}\.000$/;

@@ -16,10 +16,17 @@ describe('A YAML text', () => {
     expect(parseYaml(text, 'f').value).toEqual(value);
   });
 
-  it('may use an anchor many times, but not multiply aliases', () => {
-    expect(parseYaml(`[&a 1${', *a'.repeat(500)}]`, 'f').value).toHaveLength(501);
-    const levels = Array.from({ length: 9 }, (_, level) => `- &a${level + 1} [${`*a${level}, `.repeat(9)}]`);
-    expect(() => parseYaml(['- &a0 x', ...levels].join('\n'), 'f')).toThrow('f: Excessive alias count');
+  it('merges the first source over the others, and finds the latest anchor of a name', () => {
+    const text = 'a: &a { x: 1, y: &n 1.0 }\nb: &b { x: 2, z: &n 2.0 }\nc: { <<: [*a, *b], n: *n }';
+    const { value, sourceOf } = parseYaml(text, 'f');
+    expect(value).toHaveProperty('c', { x: 1, y: 1, z: 2, n: 2 });
+    expect([sourceOf(['c', 'y']), sourceOf(['c', 'n'])]).toEqual(['1.0', '2.0']);
+  });
+
+  it('of version 1.1 is refused with a list of pairs', () => {
+    expect(() => parseYaml('%YAML 1.1\n---\n!!pairs [a: 1]', 'f')).toThrow(
+      'f: line 3: JSON has no such value',
+    );
   });
 
   it.each([
@@ -29,6 +36,7 @@ describe('A YAML text', () => {
     ['size: .inf', 'Quote it'],
     ['loop: &a [*a, *a]', 'contains itself'],
     ['first: 2', 'appears twice'],
+    ['<<: 1', 'takes a mapping'],
     ['b: *typo', 'no anchor &typo'],
     ['cron: */5 * * * *', 'Put the cron expression in quotes'],
     ['cron: @daily', 'Put the cron expression in quotes'],

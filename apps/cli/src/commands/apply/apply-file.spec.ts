@@ -20,6 +20,46 @@ const withHeader = (value: string) =>
 const withTask = (task: string) =>
   read(`schedules: { s: { queue: 7, task: ${task}, specs: [{ everyMs: 1h }] } }`);
 
+describe('A large file', () => {
+  const entries = (count: number, entry: unknown) =>
+    Object.fromEntries(Array.from({ length: count }, (_, index) => [`name${index}`, entry]));
+
+  it.each([
+    ['YAML', toYaml],
+    ['JSON', (value: unknown) => JSON.stringify(value, null, 2)],
+  ])('has room for 1,000 queues and 5,000 schedules, as an export in %s has them', (_, write) => {
+    const queue = {
+      maxAttempts: 3,
+      backoff: { initialMs: 5_000 },
+      deadLetter: { mode: 'forward', queue: 'parked' },
+    };
+    const task = { type: 'report', threadId: 'customer', tags: ['a', 'b'], payload: entries(12, 'a value') };
+    const schedule = { queue: 'name1', task, specs: [{ cron: '0 3 * * *', timeZone: 'Europe/Berlin' }] };
+    const text = write({ queues: entries(1_000, queue), schedules: entries(5_000, schedule) });
+    const file = new ApplyFile(text, 'f', ['queues', 'schedules']);
+    expect([readQueues(file).length, readSchedules(file).length, file.issues]).toEqual([1_000, 5_000, []]);
+  });
+
+  it('shows its first 100 issues and warnings', () => {
+    const lines = Array.from({ length: 200 }, (_, index) => `  q${index}: wrong #1\n`);
+    const { issues, warnings } = read(`queues:\n${lines.join('')}`);
+    expect(issues.slice(100)).toEqual(['The file has more issues. Only the first 100 are shown.']);
+    expect(warnings.slice(100)).toEqual(['The file has more warnings. Only the first 100 are shown.']);
+  });
+
+  it('shortens a long message', () => {
+    expect(withTask(`{ payload: 1, priority: 1${'0'.repeat(5_000)} }`).issues[0]).toHaveLength(4_001);
+  });
+
+  it('has one issue for an entry with more than 10,000 values outside its payload', () => {
+    const values = `[${'[],'.repeat(10_000)}]`;
+    expect(withTask(`{ payload: ${values} }`).issues).toEqual([]);
+    expect(withTask(`{ payload: 1, tags: ${values} }`).issues).toEqual([
+      'f: line 1: schedule s: It has more than 10,000 values outside a payload.',
+    ]);
+  });
+});
+
 describe('A file of queues and schedules', () => {
   it('may have durations, and numbers for texts, but not within a payload', () => {
     expect(

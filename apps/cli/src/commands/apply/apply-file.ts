@@ -5,6 +5,7 @@ import { readSettings, type Path } from '../../input/settings.js';
 import { fileError } from '../../input/text.js';
 import { findNumberWarning } from '../../input/yaml-warnings.js';
 import { parseYaml, type ParsedYaml } from '../../input/yaml.js';
+import { Messages } from './apply-messages.js';
 import { exactAdvice, exactSetting, isInPayload, readNumbers } from './apply-numbers.js';
 import { findVariableWarning, readSecret, type Environment } from './apply-variables.js';
 import type { Describe } from './changes.js';
@@ -27,11 +28,21 @@ function* numbersIn(value: unknown, path: Path = []): Generator<[Path, number]> 
     for (const [key, member] of Object.entries(value)) yield* numbersIn(member, [...path, key]);
 }
 
+/** Far more than a valid entry has. A schema builds an issue for each wrong value, before any can be left out. */
+const maxSettings = 10_000;
+
+const countSettings = (value: unknown, path: Path = []): number =>
+  typeof value !== 'object' || value === null || isInPayload(path)
+    ? 0
+    : Object.entries(value).reduce(
+        (sum, [key, member]) => sum + 1 + countSettings(member, [...path, key]),
+        0,
+      );
+
 /** A YAML file with a configuration for each name of its sections. */
 export class ApplyFile {
-  /** Every issue of the entries that have been read, with its line. */
-  readonly issues: string[] = [];
-  readonly warnings: string[];
+  readonly #issues = new Messages('issues');
+  readonly #warnings = new Messages('warnings');
   readonly #members: Readonly<Record<string, unknown>>;
   readonly #yaml: ParsedYaml;
 
@@ -44,7 +55,7 @@ export class ApplyFile {
   ) {
     this.#yaml = parseYaml(text, file);
     const { value, lineOf, warnings } = this.#yaml;
-    this.warnings = [...warnings];
+    for (const { line, message } of warnings) this.#warnings.add(() => `${file}: line ${line}: ${message}`);
     this.#members = isObject(value) ? value : {};
     const names = Object.keys(this.#members).filter((name) => !isExtension(name));
     const isSection = (name: string): boolean => sections.some((section) => section === name);
@@ -59,6 +70,15 @@ export class ApplyFile {
     );
   }
 
+  /** The issues of the entries that have been read, with their lines. */
+  get issues(): string[] {
+    return this.#issues.lines;
+  }
+
+  get warnings(): string[] {
+    return this.#warnings.lines;
+  }
+
   has(section: Section): boolean {
     return section in this.#members;
   }
@@ -67,17 +87,24 @@ export class ApplyFile {
   read<Settings>(section: Section, names: z.ZodType, schema: z.ZodType<Settings>): Entry<Settings>[] {
     const entries = this.#members[section];
     return Object.entries(isObject(entries) ? entries : {}).flatMap(([name, written]) => {
+      if (this.#issues.hasMore) return [];
       const describe: Describe = (path, message) =>
         `${this.file}: line ${this.#yaml.lineOf([section, name, ...path])}: ${section.slice(0, -1)} ${name}: ${path.length === 0 ? '' : `${path.join('.')}: `}${message}`;
       const named = names.safeParse(name);
-      const issuesBefore = this.issues.length;
+      const issuesBefore = this.#issues.count;
+      if (countSettings(written) > maxSettings) {
+        this.#issues.add(() =>
+          describe([], `It has more than ${maxSettings.toLocaleString('en-US')} values outside a payload.`),
+        );
+        return [];
+      }
       // A name alone has every default.
       const entry = this.#readNumbers(section, name, written ?? {}, describe);
       const settings = readSettings(entry, {
         textOf: (_, path) => this.#yaml.sourceOf([section, name, ...path]),
         resolve: (value, path) => this.#resolve(value, path, describe),
       });
-      if (this.issues.length > issuesBefore) return [];
+      if (this.#issues.count > issuesBefore) return [];
       const prepared =
         isObject(settings) && 'task' in settings
           ? { ...settings, task: prepareTask(settings['task']) }
@@ -85,14 +112,14 @@ export class ApplyFile {
       const parsed = schema.safeParse(prepared, { error: issueMessage });
       for (const issue of [...(named.error?.issues ?? []), ...(parsed.error?.issues ?? [])]) {
         const key = issue.code === 'unrecognized_keys' ? issue.keys.slice(0, 1) : [];
-        this.issues.push(describe([...issue.path, ...key], issue.message));
+        this.#issues.add(() => describe([...issue.path, ...key], issue.message));
       }
       if (!parsed.success) return [];
       for (const [path, number] of numbersIn(settings)) {
         const source = this.#yaml.sourceOf([section, name, ...path]) ?? String(number);
         const warning = findNumberWarning(number, source, isInPayload(path));
         if (warning !== null)
-          this.warnings.push(describe(path, isInPayload(path) ? `${warning} ${exactAdvice}` : warning));
+          this.#warnings.add(() => describe(path, isInPayload(path) ? `${warning} ${exactAdvice}` : warning));
       }
       return [{ name, settings: parsed.data, describe }];
     });
@@ -100,7 +127,7 @@ export class ApplyFile {
 
   #readNumbers(section: Section, name: string, written: unknown, describe: Describe): unknown {
     if (!isObject(written)) return written;
-    const refuse = (path: Path, issue: string): void => void this.issues.push(describe(path, issue));
+    const refuse = (path: Path, issue: string): void => this.#issues.add(() => describe(path, issue));
     const sourceOf = (path: Path) => this.#yaml.sourceOf([section, name, ...path]);
     if (section === 'queues') return readNumbers(written, { isExact: false, sourceOf, refuse });
     const { [exactSetting]: isExact = false, ...settings } = written;
@@ -110,11 +137,11 @@ export class ApplyFile {
 
   #resolve(value: unknown, path: Path, describe: Describe): unknown {
     const warning = findVariableWarning(value, path);
-    if (warning !== null) this.warnings.push(describe(path, warning));
+    if (warning !== null) this.#warnings.add(() => describe(path, warning));
     const read = readSecret(value, path, this.environment);
     if (read === null) return value;
     if ('secret' in read) return read.secret;
-    this.issues.push(describe(path, read.issue));
+    this.#issues.add(() => describe(path, read.issue));
     return null;
   }
 }

@@ -11,6 +11,8 @@ import type { Command } from 'commander';
 import { Document, visit, type ScalarTag } from 'yaml';
 import { readAll, subcommand } from '../../arguments.js';
 import { whenAllowed, withContext, type CommandContext } from '../../context.js';
+import { maxFileMiB, mebibyte } from '../../input/text.js';
+import { checkSize } from '../../input/yaml-limits.js';
 import { withoutDefaults } from './changes.js';
 import { describeUnknown, unknownOfQueue, unknownOfSchedule } from './later-settings.js';
 import { configurationOf } from '../queues/queues-apply.js';
@@ -100,7 +102,12 @@ const exportAll = async (context: CommandContext, names: readonly string[]): Pro
       schedules.map((schedule) => [schedule.name, scheduleEntry(settingsOf(schedule))]),
     ),
   };
-  await (output.isJson ? output.document(file) : output.write(toYaml(file)));
+  const text = output.isJson ? JsonText.from(file).format(2) : toYaml(file);
+  if (Buffer.byteLength(text) > maxFileMiB * mebibyte || typeof checkSize(text) !== 'string')
+    output.warning(
+      'The file is past the limits of spool apply. Export a few queues at a time: spool export <queues...>',
+    );
+  await (output.isJson ? output.document(file) : output.write(text));
 };
 
 /** `spool export` */

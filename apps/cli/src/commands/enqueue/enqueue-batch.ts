@@ -2,20 +2,26 @@ import type { ValidTask } from './enqueue-task.js';
 
 /** Well below the 16 MiB of a request. */
 export const maxBatchBytes = 8 * 1024 * 1024;
+/** A batch and its response take many times their size in memory, and a larger batch is no faster. */
+const usualBatchBytes = 1024 * 1024;
 
 /** The tasks of the next call, in the order of the input. */
 export class Batch {
   tasks: ValidTask[] = [];
   #bytes = 0;
 
-  constructor(private readonly maxTasks: number) {}
+  constructor(
+    private readonly maxTasks: number,
+    private readonly maxBytes = usualBatchBytes,
+  ) {}
 
   get isFull(): boolean {
     return this.tasks.length >= this.maxTasks;
   }
 
-  hasRoomFor({ bytes }: ValidTask): boolean {
-    return !this.isFull && this.#bytes + bytes <= maxBatchBytes;
+  hasRoomFor({ bytes, origin }: ValidTask): boolean {
+    // Exported tasks are sorted only within their batch.
+    return !this.isFull && this.#bytes + bytes <= (origin === null ? this.maxBytes : maxBatchBytes);
   }
 
   add(task: ValidTask): void {

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { describe, expect, it } from '@jest/globals';
-import { jsonOf } from '../../exact-numbers.js';
+import { jsonOf, parseExact } from '../../exact-numbers.js';
 import { readTasks } from './enqueue-csv.js';
 import { parseTask } from './enqueue-task.js';
 
@@ -10,7 +10,8 @@ const read = async (text: string) => {
   const results: unknown[] = [];
   for await (const item of readTasks(bytes, (warning) => results.push(warning))) {
     const parsed = parseTask(item, { isWholeTask: true, defaults: {}, dedupPrefix: null });
-    results.push('issue' in parsed ? `${parsed.number}: ${parsed.issue}` : parsed.task);
+    if ('issue' in parsed) results.push(`${parsed.number}: ${parsed.issue}`);
+    else results.push(parseExact(jsonOf(parsed.task)));
   }
   return results;
 };

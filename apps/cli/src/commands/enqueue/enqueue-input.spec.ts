@@ -31,7 +31,7 @@ describe('The lines of a file', () => {
     const text = '{"payload":null,"dedupKey":null,"delayMs":null,"threadId":null}';
     const format = { isWholeTask: true, defaults: { delayMs: 5, threadId: 't' }, dedupPrefix: 'import-' };
     expect(parseTask({ number: 7, text }, format)).toMatchObject({
-      task: { payload: null, dedupKey: 'import-7', delayMs: 5, threadId: null },
+      task: { payload: { text: 'null' }, dedupKey: 'import-7', delayMs: 5, threadId: null },
     });
   });
 
@@ -73,7 +73,7 @@ describe('The elements of an array', () => {
 
   it('are refused with the line of the issue', async () => {
     const elements = await all(readElements(chunksOf('[\n 1,\n {\n  "a": 1,\n  "a": 2\n }\n]', 4)));
-    expect(elements.map(parse)).toMatchObject([{ task: { payload: 1 } }, { number: 2, line: 5 }]);
+    expect(elements.map(parse)).toMatchObject([{ task: { payload: { text: '1' } } }, { number: 2, line: 5 }]);
   });
 
   it('include missing elements, for the parser to refuse', async () => {

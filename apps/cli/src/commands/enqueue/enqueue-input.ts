@@ -93,7 +93,8 @@ export async function* splitLines(texts: AsyncIterable<string>): AsyncGenerator<
   let number = 1;
   let isFirst = true;
   for await (const text of texts) {
-    const lines = `${incomplete}${text}`.split('\n');
+    const lines = text.split('\n');
+    lines[0] = `${incomplete}${lines[0]}`;
     incomplete = lines.pop() ?? '';
     for (const line of lines) {
       if (line.trim() !== '') {
@@ -110,6 +111,11 @@ export async function* splitLines(texts: AsyncIterable<string>): AsyncGenerator<
   if (incomplete.trim() !== '') yield { number, text: incomplete };
 }
 
+const beforeMarkOfString = /[^"\\\r\n]*/y;
+const beforeMarkOfArray = /[^"[\]{},\r\n]*/y;
+/** Also passes whole strings without escapes. The bound keeps the stack of the regular expression small. */
+const beforeMarkOfElement = /[^"[\]{}\r\n]*(?:"[^"\\\r\n]*"[^"[\]{}\r\n]*){0,1000}/y;
+
 /** Splits a JSON array into the texts of its elements, without parsing them. */
 class ArraySplitter {
   #depth = 0;
@@ -124,18 +130,29 @@ class ArraySplitter {
 
   /** Takes the next chunk and yields the elements that it completes. */
   *split(text: string): Generator<InputItem> {
-    for (const character of text) {
-      if (this.#element === '') this.#elementLine = this.#line;
+    let start = 0;
+    for (let at = 0; at < text.length; at += 1) {
+      if (this.#depth > 0 && !this.#isEscaped) {
+        const next = this.#nextMark(text, at);
+        if (next > at) this.#previous = '';
+        at = next;
+      }
+      const character = text.charAt(at);
+      if (character === '') break;
       if (character === '\r' || (character === '\n' && this.#previous !== '\r')) this.#line += 1;
       this.#previous = character;
-      if (this.#endsElement(character)) {
-        const isEmptyArray = character === ']' && this.#element.trim() === '' && this.number === 1;
-        if (!isEmptyArray) yield { number: this.number, text: this.#element, line: this.#elementLine };
+      const endsElement = this.#endsElement(character);
+      if (endsElement) {
+        const element = this.#element + text.slice(start, at);
+        const isEmptyArray = character === ']' && this.number === 1 && element.trim() === '';
+        if (!isEmptyArray) yield { number: this.number, text: element, line: this.#elementLine };
         this.number += 1;
         this.#element = '';
-      } else if (this.#depth > 0 || this.#isInString) this.#element += character;
+      }
+      if (endsElement || this.#depth === 0) [start, this.#elementLine] = [at + 1, this.#line];
       this.#advance(character);
     }
+    this.#element += text.slice(start);
     checkLength(this.number, this.#element.length);
   }
 
@@ -143,6 +160,15 @@ class ArraySplitter {
   end(): void {
     if (!this.#hasStarted) throw this.#notAnArray();
     if (this.#depth !== 0) throw new InputError(this.number, 'The array has no closing bracket.');
+  }
+
+  /** The offset of the next character that can change the state, or the end of the text. */
+  #nextMark(text: string, from: number): number {
+    const outside = this.#depth === 1 ? beforeMarkOfArray : beforeMarkOfElement;
+    const skipped = this.#isInString ? beforeMarkOfString : outside;
+    skipped.lastIndex = from;
+    skipped.test(text);
+    return skipped.lastIndex;
   }
 
   #endsElement(character: string): boolean {

@@ -10,7 +10,7 @@ export type JoinRequest = Parameters<SpoolClient['tasks']['enqueueJoin']>[2];
 
 /** The tasks of a join. They go in one call, so the whole input is read before anything is sent. */
 export class JoinBatch {
-  readonly #batch = new Batch(limits.batchItems);
+  readonly #batch = new Batch(limits.batchItems, maxBatchBytes);
   #isTooLarge = false;
 
   constructor(private readonly join: JoinRequest) {}
@@ -31,13 +31,13 @@ export class JoinBatch {
   }
 
   async send(context: CommandContext, queue: string): Promise<void> {
-    const { client, output } = context;
+    const { plainClient, output } = context;
     const { tasks } = this.#batch;
     const ordered = inFirstRunOrder(tasks);
     const given = ordered.map(({ task }) => task);
     const response = await whenAllowed(context, () => {
       output.terminal.ending.describe = () => 'It is unknown whether the join exists: see spool joins.';
-      return client.tasks.enqueueJoin(queue, given, this.join);
+      return plainClient.tasks.enqueueJoin(queue, given, this.join);
     }).catch((error: unknown) => {
       const isRefused = error instanceof SpoolProblem && error.status < 500;
       throw isRefused ? endedEarly(error, 'Nothing was accepted.') : error;

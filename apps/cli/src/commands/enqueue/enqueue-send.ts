@@ -116,7 +116,7 @@ export class BulkEnqueue {
   #enqueue(tasks: NewTask[]) {
     return whenAllowed(this.context, () => {
       this.#isSending = true;
-      return this.context.client.tasks
+      return this.context.plainClient.tasks
         .enqueueBatch(this.queue, tasks)
         .finally(() => (this.#isSending = false));
     });

@@ -7,7 +7,7 @@ import {
   redactionMark,
   type NewTaskInput,
 } from '@spool/contracts';
-import { everyNumber, hasMembers, jsonOf, noNumber, prepareTask } from '../../exact-numbers.js';
+import { everyNumber, hasMembers, jsonOf, noNumber, prepare, textOfPrepared } from '../../exact-numbers.js';
 import { parseJson, type ParsedJson } from '../../input/json.js';
 import { readMembers, wholeNumbersAsText } from '../../input/settings.js';
 import { lineAt } from '../../input/text.js';
@@ -37,7 +37,10 @@ export interface Origin {
 /** A valid task. */
 export interface ValidTask {
   readonly number: number;
+  /** Its payload is a JsonText, because a batch of parsed payloads takes several times the memory. */
   readonly task: NewTask;
+  /** What the payload looks like, if that hints at a missing option. */
+  readonly payloadForm: 'array' | 'task' | null;
   /** Its size in a request. */
   readonly bytes: number;
   /** Whether its dedup key comes from `--dedup-prefix`. */
@@ -92,6 +95,15 @@ const originOf = ({ queue, history }: Fields): Origin => {
   const ms =
     isObject(first) && typeof first['startedAt'] === 'string' ? Date.parse(first['startedAt']) : Number.NaN;
   return { queue: queueName.safeParse(queue).data ?? null, firstRunMs: Number.isNaN(ms) ? null : ms };
+};
+
+const formOf = (payload: unknown): ValidTask['payloadForm'] => {
+  if (Array.isArray(payload)) return 'array';
+  const isTask =
+    isObject(payload) &&
+    'payload' in payload &&
+    ('diedAt' in payload || Object.keys(payload).every((name) => Object.hasOwn(newTask.shape, name)));
+  return isTask ? 'task' : null;
 };
 
 const parseItem = (item: InputItem, format: ItemFormat): ParsedJson => {
@@ -149,15 +161,17 @@ export const parseTask = (item: InputItem, format: ItemFormat): ValidTask | Inva
   // A task's own expiry replaces that of an option, in either form.
   const expiry = 'ttlMs' in own || 'expiresAt' in own ? { ttlMs: undefined, expiresAt: undefined } : {};
   const given = { ...defaults, ...expiry, ...own };
-  const checked = newTask.safeParse(prepareTask(given), { error: issueMessage });
-  if (!checked.success) {
-    const [issue] = checked.error.issues;
+  const payload = own['payload'] === undefined ? undefined : prepare(own['payload']);
+  const checked = newTask.safeParse({ ...given, payload }, { error: issueMessage });
+  if (!checked.success || payload === undefined) {
+    const [issue] = checked.error?.issues ?? [];
     const path = (issue?.path ?? []).map((part) => `/${String(part)}`).join('');
     return refuse(`${path === '' ? '' : `${path}: `}${issue?.message ?? 'It is not a valid task.'}`);
   }
   // The schema has validated it. The service takes a null that is left as a member that is not set.
-  const task = given as NewTask;
+  const task = { ...given, payload: textOfPrepared(payload) } as NewTask;
+  const bytes = Buffer.byteLength(jsonOf({ ...given, payload: 0 })) - 1 + payload.bytes;
   const hasKeyOfPrefix = format.dedupPrefix !== null && !('dedupKey' in own);
   const origin = exported === undefined ? null : originOf(exported);
-  return { number, task, bytes: Buffer.byteLength(jsonOf(task)), hasKeyOfPrefix, origin };
+  return { number, task, payloadForm: formOf(own['payload']), bytes, hasKeyOfPrefix, origin };
 };

@@ -1,4 +1,4 @@
-import { isObject, newTask, type QueueConfiguration } from '@spool/contracts';
+import type { QueueConfiguration } from '@spool/contracts';
 import { LRUCache } from 'lru-cache';
 import type { CommandContext } from '../../context.js';
 import { numbersSpeltBy } from '../../input/number-spellings.js';
@@ -12,11 +12,6 @@ const keyNames = ['threadId', 'limitKey', 'dedupKey'] as const;
 const maxSpellingWarnings = 10;
 /** A warning is not worth a long wait, and a dry run also works without a service. */
 const lookUpMs = 2_000;
-
-const isWholeTask = (payload: unknown): boolean =>
-  isObject(payload) &&
-  'payload' in payload &&
-  ('diedAt' in payload || Object.keys(payload).every((name) => Object.hasOwn(newTask.shape, name)));
 
 interface Spelling {
   readonly text: string;
@@ -79,11 +74,11 @@ export class EnqueueWarnings {
       );
   }
 
-  #seePayload({ number, task: { payload } }: ValidTask): void {
+  #seePayload({ number, payloadForm }: ValidTask): void {
     const { noun } = this.reading;
     this.#count += 1;
-    if (noun === 'line' && Array.isArray(payload)) this.#arrayLine = number;
-    if (isWholeTask(payload))
+    if (noun === 'line' && payloadForm === 'array') this.#arrayLine = number;
+    if (payloadForm === 'task')
       this.warn(
         `The payload of ${noun} ${number} looks like a whole task. To read the payload, the thread and the other options from its fields, add --tasks.`,
         'tasks',
