@@ -124,6 +124,8 @@ export const plan: readonly PlannedWorkload[] = [
     rounds: { short: 0, full: 3 },
     size: { short: 1, full: 1 },
   },
+  { workload: 'large-lines', sides: spool, rounds: { short: 0, full: 3 }, size: { short: 1, full: 1 } },
+  { workload: 'large-payloads', sides: spool, rounds: { short: 0, full: 3 }, size: { short: 1, full: 1 } },
   { workload: 'empty-queues', sides: spool, rounds: { short: 3, full: 3 }, size: { short: 0.1, full: 1 } },
   {
     workload: 'batches-in-threads',

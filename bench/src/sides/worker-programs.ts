@@ -1,9 +1,10 @@
-import { execFile } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { ownCheckout } from '../checkouts.js';
+import { queue, type SpoolSide } from './spool-side.js';
 
 export type Command = readonly [program: string, ...options: string[]];
 
@@ -34,7 +35,8 @@ const buildJava = async (checkout: string): Promise<Command> => {
   return ['java', '-Xmx128m', '-cp', classpath.join(path.delimiter), 'dev.spool.client.Conformance'];
 };
 
-const buildPython = async (checkout: string): Promise<Command> => {
+/** Installs the library of a checkout into a virtual environment, and returns its interpreter. */
+export const installPython = async (checkout: string): Promise<string> => {
   const folder = path.join(checkout, 'bench/.data/python');
   const python = path.join(folder, 'bin', 'python');
   if (!existsSync(python)) await run(path.join(checkout, 'bench'), ['python3', '-m', 'venv', folder]);
@@ -48,8 +50,13 @@ const buildPython = async (checkout: string): Promise<Command> => {
     '-e',
     '.',
   ]);
-  return [python, path.join(checkout, 'sdks/python/tests/conformance.py')];
+  return python;
 };
+
+const buildPython = async (checkout: string): Promise<Command> => [
+  await installPython(checkout),
+  path.join(checkout, 'sdks/python/tests/conformance.py'),
+];
 
 /** Builds a worker of each library. Node's worker comes first. */
 export const buildWorkerPrograms = async (checkout = ownCheckout): Promise<ReadonlyMap<string, Command>> => {
@@ -60,4 +67,26 @@ export const buildWorkerPrograms = async (checkout = ownCheckout): Promise<Reado
     ['Python', python],
     ['async Python', [...python, 'async']],
   ]);
+};
+
+/** Starts a worker of the benchmark's queue. It ends with this process at the latest. */
+export const startWorker = (
+  { api }: SpoolSide,
+  [program, ...options]: Command,
+  variables: Readonly<Record<string, string>> = {},
+) => {
+  const worker = spawn(program, options, {
+    env: {
+      PATH: process.env['PATH'],
+      SPOOL_URL: api.url,
+      SPOOL_API_KEY: api.apiKey,
+      SPOOL_QUEUE: queue,
+      ...variables,
+    },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  const kill = () => worker.kill('SIGKILL');
+  process.once('exit', kill);
+  worker.once('close', () => process.off('exit', kill));
+  return worker;
 };

@@ -17,6 +17,7 @@ import { everydayLoad } from './everyday-load.js';
 import { diskSpace } from './growth/disk-space.js';
 import { largeKeyTables } from './growth/large-key-tables.js';
 import { isolation } from './isolation.js';
+import { largeLines } from './large-lines.js';
 import { libraries } from './libraries.js';
 import { dueBacklog } from './limits/due-backlog.js';
 import { keyedRates, loneTask } from './limits/key-costs.js';
@@ -30,6 +31,7 @@ import { otherTypes, takingTurns, urgentTasks } from './limits/task-types.js';
 import { pushInManyQueues, requestsInManyQueues } from './many-queues.js';
 import { callsInThreads, callsWithoutThreads } from './ordinary-calls.js';
 import { outboxRelay } from './outbox-relay.js';
+import { payloadWorkers } from './payload-workers.js';
 import { plainRequests } from './plain-requests.js';
 import { queueSettings } from './queue-settings.js';
 import { replicaAtRest } from './replica-at-rest.js';
@@ -78,6 +80,8 @@ export const workloads = {
   'replica-at-rest': onSpool(replicaAtRest),
   libraries: onSpool(libraries),
   'outbox-relay': onSpool(outboxRelay),
+  'large-lines': onSpool(largeLines),
+  'large-payloads': onSpool(payloadWorkers),
   'requests-in-many-queues': onSpool(requestsInManyQueues),
   'settings-in-many-queues': onSpool(queueSettings({ queueCount: 64, replicas: 1 })),
   'settings-on-three-replicas': onSpool(queueSettings({ queueCount: 8, replicas: 3 })),

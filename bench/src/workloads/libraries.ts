@@ -2,14 +2,13 @@
  * The workload `libraries`. Each worker drains 1,000 threads after a warm-up. Its handlers only print two
  * lines.
  */
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { Ledger } from '../ledger.js';
 import { memoryReading, ratioReading, type Reading, sized, tasksText } from '../readings.js';
 import { sendBatches } from '../sides/side.js';
 import { queue, type SpoolSide, taskInput } from '../sides/spool-side.js';
-import { buildWorkerPrograms, type Command } from '../sides/worker-programs.js';
+import { buildWorkerPrograms, startWorker, type Command } from '../sides/worker-programs.js';
 import { residentMemoryMb } from '../task-costs.js';
 import { type BenchTask, TaskGenerator } from '../task.js';
 import { batches, rateOf, scaled, stallTimeoutMs, type Workload } from './workload.js';
@@ -27,26 +26,15 @@ const fill = async ({ client }: SpoolSide, count: number): Promise<Map<string, B
   return byId;
 };
 
-const startWorker = ({ api }: SpoolSide, [program, ...options]: Command) =>
-  spawn(program, options, {
-    env: {
-      PATH: process.env['PATH'],
-      SPOOL_URL: api.url,
-      SPOOL_API_KEY: api.apiKey,
-      SPOOL_QUEUE: queue,
-      CONFORMANCE_MODE: 'work',
-      CONFORMANCE_SLOTS: String(slots),
-      CONFORMANCE_GRACE_MS: String(stallTimeoutMs),
-    },
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-
 /** Drains twice the count. The first half warms the worker up. */
 const drain = async (side: SpoolSide, name: string, command: Command, count: number) => {
   const tasks = await fill(side, 2 * count);
   const ledger = new Ledger({ isOrdered: true });
-  const worker = startWorker(side, command);
-  process.once('exit', () => worker.kill('SIGKILL'));
+  const worker = startWorker(side, command, {
+    CONFORMANCE_MODE: 'work',
+    CONFORMANCE_SLOTS: String(slots),
+    CONFORMANCE_GRACE_MS: String(stallTimeoutMs),
+  });
   const stall = setTimeout(() => worker.kill('SIGKILL'), stallTimeoutMs);
   const marks: { atMs: number; memoryMb: number | null }[] = [];
   let ended = 0;
