@@ -85,3 +85,14 @@ def test_a_handler_gets_its_payload_without_a_second_parse(monkeypatch):
     monkeypatch.setattr(_json, "parse", lambda text: parsed.append(text) or parse(text))
     FakeClient().run(handle, NewTask([Decimal("19.90")]))
     assert "[19.90]" not in parsed
+
+
+@pytest.mark.parametrize("digits", ["19.90", "1E+2", "0.0000001", "1e999999999", "9" * 5_000])
+def test_a_parsed_number_is_written_with_its_characters(digits):
+    text = f'{{"n":[{digits},1.50]}}'
+    assert _json.write_parsed(_json.parse(text)) == text
+
+
+def test_bytes_are_written_only_as_a_parsed_number():
+    with pytest.raises(ValueError, match="not a JSON value"):
+        _json.write([b"1.5"])

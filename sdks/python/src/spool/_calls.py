@@ -11,7 +11,7 @@ from . import _checks
 from ._codec import JsonCodec
 from ._endpoint import Call
 from ._errors import SpoolError
-from ._json import Fields, Raw, present, with_floats, write
+from ._json import Fields, Raw, present, with_floats, write, write_parsed
 from ._producer import Producer
 from ._schedule import Schedule, encode_schedule
 from ._stored_task import TaskDetail, TaskSummary
@@ -135,7 +135,7 @@ async def request(producer: Producer, call: Call[object], response_type: type[T]
         if not (call.method == "DELETE" and call.in_doubt and failure.code.endswith("not_found")):
             raise
         response = {}
-    value = JsonCodec().decode(write(response), response_type or object)
+    value = JsonCodec().decode(write_parsed(response), response_type or object)
     return cast(T, value if response_type else with_floats(value))
 
 

@@ -71,7 +71,9 @@ def encode_checked(
         _declared.reset(token)
     if type(codec) is not JsonCodec:
         try:
-            text = _json.write(_json.parse(_checks.instance("The output of a codec", text, str)))
+            text = _json.write_parsed(
+                _json.parse(_checks.instance("The output of a codec", text, str))
+            )
         except ValueError as error:
             raise ValueError(f"The codec wrote no valid JSON for the {name}: {error}") from error
     if (size := len(text.encode())) > max_bytes:

@@ -8,7 +8,7 @@ from . import _checks
 from ._codec import JsonCodec
 from ._endpoint import Call
 from ._errors import SpoolError
-from ._json import Fields, write
+from ._json import Fields, write_parsed
 from ._producer import Producer
 from ._queue_settings import QueueSettings, encode_patch, encode_whole
 from ._schedule import Schedule, encode_schedule
@@ -123,4 +123,4 @@ def _differences(wanted: object, stored: object, path: str = "") -> Iterator[str
 
 
 def _plain(value: object) -> object:
-    return JsonCodec().decode(write(value), object)
+    return JsonCodec().decode(write_parsed(value), object)

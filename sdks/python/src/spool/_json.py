@@ -65,12 +65,27 @@ def _name(key: str) -> str:
     return key if key[0] == '"' else f'"{key}"'
 
 
-# A payload can have a number that int or Decimal refuses, which must not fail a whole response.
-parse: Callable[[str], object] = json.JSONDecoder(
-    parse_float=Raw,
+# This decoder calls no Python code for a number, which would take most of its time.
+_decode = json.JSONDecoder(parse_float=str.encode, parse_constant=_refuse).decode
+_decode_long_ints = json.JSONDecoder(
+    parse_float=str.encode,
     parse_int=lambda text: int(text) if len(text) < 20 else Raw(text),
     parse_constant=_refuse,
 ).decode
+
+
+def parse(text: str) -> object:
+    """A number with a point or an exponent becomes the bytes of its text, which keep its digits."""
+    try:
+        return _decode(text)
+    except ValueError:
+        # A payload can have more digits than int accepts, which must not fail a whole response.
+        return _decode_long_ints(text)
+
+
+def write_parsed(value: object) -> str:
+    """Writes a value from `parse`."""
+    return write(value, lambda part: Raw(part.decode()) if type(part) is bytes else _refuse(part))
 
 
 def with_floats(value: object) -> object:
@@ -122,7 +137,7 @@ class Fields:
         return datetime.fromisoformat(portable_time(self.get(name, str)))
 
     def text(self, name: str) -> str:
-        return write(self.members.get(name))
+        return write_parsed(self.members.get(name))
 
     def child(self, name: str) -> "Fields":
         return Fields(self.members.get(name) or {})

@@ -11,7 +11,7 @@ from decimal import Decimal
 from enum import Enum
 from functools import partial
 from operator import itemgetter
-from typing import Any, NamedTuple, cast
+from typing import Any, NamedTuple, TypeVar, cast
 
 from pydantic_core import CoreSchema, SchemaValidator, ValidationError
 
@@ -47,6 +47,7 @@ _TIMES: dict[object, type[date | time]] = {"date": date, "time": time, "datetime
 _SCALARS = {int: "int", float: "float", str: "str", Decimal: "decimal"}
 # Python's own limit for reading an int. Expanding 1e999999999 would hold the GIL for minutes.
 _MAX_DIGITS = 4_300
+_Container = TypeVar("_Container", dict[str, object], list[object])
 
 
 class _Context(NamedTuple):
@@ -65,8 +66,8 @@ def read(parsed: object, annotation: object) -> object:
     """Takes a value from `_json.parse`. Errors name paths, and quote no values."""
     try:
         if annotation is object or annotation is Any:
-            return _with_numbers(parsed, Decimal)
-        return _validator(annotation).validate_python([_with_numbers(parsed, _exact)])[0]
+            return _with_numbers([parsed], Decimal)[0]
+        return _validator(annotation).validate_python(_with_numbers([parsed], _exact))[0]
     except ArithmeticError as error:
         raise ValueError("A number is out of range.") from error
     except ValidationError as error:
@@ -87,23 +88,27 @@ def _path(steps: tuple[int | str, ...]) -> str:
     return "$" + "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in steps)
 
 
-def _with_numbers(value: object, fraction: Callable[[str], object]) -> object:
+def _with_numbers(container: _Container, fraction: Callable[[str], object]) -> _Container:
     """Returns a copy, which a validator or a handler is free to change."""
-    if type(value) is dict:
-        return {
-            key: item if type(item) in (str, int) else _with_numbers(item, fraction)
-            for key, item in value.items()
-        }
-    if type(value) is list:
-        return [_with_numbers(item, fraction) for item in value]
-    if type(value) is _json.Raw:
-        return int(value.text) if value.text.lstrip("-").isdigit() else fraction(value.text)
-    return value
+    copy = container.copy()
+    for key, item in container.items() if isinstance(container, dict) else enumerate(container):
+        if type(item) is str or type(item) is int:
+            continue
+        if type(item) is bytes:
+            copy[key] = fraction(item.decode())
+        elif type(item) is dict or type(item) is list:
+            copy[key] = _with_numbers(cast("_Container", item), fraction)
+        elif type(item) is _json.Raw:
+            copy[key] = int(item.text)
+    return copy
 
 
 def _exact(text: str) -> float | Decimal:
     """A float only if it has the same digits, from which pydantic then builds a Decimal."""
-    if repr(number := float(text)) == text:
+    number = float(text)
+    # A float keeps any 15 digits, and that test costs less than writing it.
+    is_short = len(text) <= 15 and text[-1] != "0" and "e" not in text and "E" not in text
+    if is_short or repr(number) == text:
         return number
     if abs((decimal := Decimal(text)).adjusted()) > _MAX_DIGITS:
         raise OverflowError

@@ -7,7 +7,7 @@ from urllib.parse import parse_qsl
 
 from .. import _checks
 from .._errors import SpoolError
-from .._json import Fields, parse, write
+from .._json import Fields, parse, write_parsed
 from .._runtime.attempt_state import AttemptState
 
 _STATES = ("ENQUEUED", "IN_PROGRESS", "COMPLETED", "DEAD", "RESTARTED", "FORWARDED", "CANCELLED")
@@ -99,7 +99,7 @@ class Memory:
         return task.members
 
     def as_dequeued(self, queue: str, given: object) -> Fields:
-        task = Fields(parse(write(given)))
+        task = Fields(parse(write_parsed(given)))
         task_id = str(next(self._ids))
         now = datetime.now(timezone.utc)
         due = now + timedelta(seconds=task.seconds("delayMs", 0))
