@@ -227,7 +227,7 @@ export const statementNotes: readonly StatementNote[] = [
   {
     name: 'read-dead',
     file: 'store/dead-tasks/dead-tasks.ts',
-    pattern: /^SELECT d\.id, d\.queue_id, .* ON d\.id = j\.id$/,
+    pattern: /^SELECT d\.id, d\.queue_id FROM .* ON d\.id = j\.id$/,
     sentence: "Finds the task's queue, which is locked first.",
   },
   {
@@ -235,12 +235,6 @@ export const statementNotes: readonly StatementNote[] = [
     file: 'store/dead-tasks/first-runs.ts',
     pattern: / AS first_token FROM /,
     sentence: 'Reads which task ran first, to restart several in order (R29).',
-  },
-  {
-    name: 'share-named-queue',
-    file: 'store/queues/queues.ts',
-    pattern: /WHERE q\.name = \? LOCK IN SHARE MODE$/,
-    sentence: "Takes a shared lock against the queue's deletion (R13).",
   },
   {
     name: 'lock-dead',
