@@ -1,7 +1,8 @@
 /**
  * The workload `outbox-relay`. One relay sends backlogs of 2,000 rows, each committed at once, from a table on Spool's
  * database server. A backlog has 1,000 threads, and each thread stays in one queue. The time runs from the commit until
- * the table is empty. Without `--variant`, only plain rows in 1 and in 20 queues are measured.
+ * the table is empty. Without `--variant`, only plain rows in 1 and in 20 queues are measured. Python has no relay of
+ * its own, so the variant `node` stands for Python and Django too.
  */
 import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -148,12 +149,14 @@ class Backlogs {
 
 const measureRelay = async (backlogs: Backlogs, name: string, size: number, choice: Choice) => {
   const durationMs = durationMsOf(2_000, size, choice);
+  const counts = namedOr(queueCounts, 2, choice);
   const readings: Reading[] = [];
-  await backlogs.measure(shapes.plain, queueNames(1), durationMs);
+  // One queue needs too few requests to warm up the code that sends them.
+  await backlogs.measure(shapes.plain, queueNames(Math.max(...counts)), 2 * durationMs);
   for (const shapeName of namedOr(shapeNames, 1, choice)) {
     const shape = { ...shapes[shapeName], rows: scaled(shapes[shapeName].rows, size) };
     let ofOne: Reading | undefined;
-    for (const count of namedOr(queueCounts, 2, choice)) {
+    for (const count of counts) {
       const value = await backlogs.measure(shape, queueNames(count), durationMs);
       const metric = `${name}, ${shapeName}, ${countText(count, 'queue')}`;
       const rate: Reading = { metric, unit: 'tasks/s', value };
@@ -170,7 +173,7 @@ export const outboxRelay: Workload<SpoolSide> = {
   answer: / queues?$/,
   variants: [...relays, ...queueCounts, ...shapeNames],
   async run(side, size, { url, checkout = ownCheckout }, choice) {
-    await side.prepare([...new Set([1, ...namedOr(queueCounts, 2, choice)])].flatMap(queueNames), 1);
+    await side.prepare(namedOr(queueCounts, 2, choice).flatMap(queueNames), 1);
     const connection = await createConnection(url);
     const backlogs = new Backlogs(side, connection);
     const readings: Reading[] = [];
