@@ -244,20 +244,20 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
       const threads = [`${queue}-near`, `${queue}-far`];
       for (const [index, thread] of threads.entries())
         await insert(
-          ...Array.from({ length: 1 + 1_010 * index }, (): Row => [full, null, task('flood')]),
+          ...Array.from({ length: 1 + 2_010 * index }, (): Row => [full, null, task('flood')]),
           [queue, thread, task('a')],
           [full, thread, task('b')],
           [queue, thread, task('c')],
         );
       const relay = startRelay(spool.url);
-      await untilPending(relay, 1_016);
+      await untilPending(relay, 2_016);
       for (const thread of threads) expect(await typesIn(thread)).toEqual(['a']);
       expect(await codes()).toEqual(['queue_full']);
 
       await client().queues.patch(full, { limits: null });
       await untilPending(relay, 0);
       for (const thread of threads) expect(await typesIn(thread)).toEqual(['a', 'b', 'c']);
-      expect((await client().queues.get(full)).counts).toMatchObject({ ready: 1_013, waiting: 2 });
+      expect((await client().queues.get(full)).counts).toMatchObject({ ready: 2_013, waiting: 2 });
     },
   );
 
@@ -267,7 +267,7 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
       const { name: full } = await client().queues.put(freshName('full'), { limits: { maxLive: 1 } });
       await client().tasks.enqueue(full, { payload: 0 });
       await outbox().createTable();
-      const page = () => Array.from({ length: 1_000 }, (): Row => [queue, null, task('busy')]);
+      const page = () => Array.from({ length: 2_000 }, (): Row => [queue, null, task('busy')]);
       await insert([full, full, task('a')], [full, full, task('b')], ...page(), ...page());
       gate = async (request, forward) => {
         const answer = await forward();
@@ -288,9 +288,9 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
   describe.each(relays)('The pages of %s', (_name, startRelay) => {
     beforeEach(() => outbox().createTable());
 
-    it('have 1,000 rows, need one request for each queue, and wait for no open transaction', async () => {
-      const queues = [queue, await makeQueue(), await makeQueue(), await makeQueue()];
-      const rows = rowsOf(1_004, (index) => [
+    it('have 2,000 rows, send up to 1,000 of a queue together, and wait for no open transaction', async () => {
+      const queues = [await makeQueue(), queue, queue, queue];
+      const rows = rowsOf(2_004, (index) => [
         queues[index % 4],
         `${queue}-${index % 8}`,
         task(String(index)),
@@ -305,9 +305,9 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
       });
       await untilPending(relay, 0);
 
-      expect(sizes).toEqual([250, 250, 250, 250, 1, 1, 1, 1, 1]);
-      expect(await typesIn(`${queue}-0`)).toEqual(
-        Array.from({ length: 126 }, (_, index) => String(8 * index)),
+      expect(sizes).toEqual([500, 1_000, 500, 1, 3, 1]);
+      expect(await typesIn(`${queue}-1`)).toEqual(
+        Array.from({ length: 251 }, (_, index) => String(8 * index + 1)),
       );
     });
 
@@ -355,7 +355,7 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
     await Promise.all(both.map((relay) => relay.untilPrinted('Relaying')));
     await besideOpenRows([[queue, null, task('late')]], async () => {
       await insert(
-        ...rowsOf(1_200, (index) => [
+        ...rowsOf(2_400, (index) => [
           queues[index % 3],
           `${queue}-${index % 30}`,
           keyedTask('edit', { ...debounce, dedupKey: `record-${index % 30}`, payload: index }),
@@ -367,7 +367,7 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
     for (let record = 0; record < 30; record += 1) {
       const { items } = await client().tasks.list({ threadId: `${queue}-${record}` });
       const tasks = await Promise.all(items.map(({ id }) => client().tasks.get(id)));
-      expect(tasks).toMatchObject([{ payload: { text: String(1_170 + record) } }]);
+      expect(tasks).toMatchObject([{ payload: { text: String(2_370 + record) } }]);
     }
     for (const relay of both) expect(await relay.end()).not.toContain('failed');
   });

@@ -275,7 +275,7 @@ describe.each(shopKinds)('The relay on %s', (kind) => {
   });
 
   it('reads a page without sorting the backlog', async () => {
-    await insert(...Array.from({ length: 30_000 }, (): Row => [queue, queue, '{']));
+    await insert(...Array.from({ length: 60_000 }, (): Row => [queue, queue, '{']));
     await sql(`ANALYZE ${isMysql ? 'TABLE' : ''} spool_outbox`);
     let plan: Record<string, unknown>[] = [];
     const read = async (statement: string) => {

@@ -1,5 +1,5 @@
 /**
- * The workload `outbox-relay`. One relay sends backlogs of 2,000 rows, each committed at once, from a table on Spool's
+ * The workload `outbox-relay`. One relay sends backlogs of 5,000 rows, each committed at once, from a table on Spool's
  * database server. A backlog has 1,000 threads, and each thread stays in one queue. The time runs from the commit until
  * the table is empty. Without `--variant`, only plain rows in 1 and in 20 queues are measured. Python has no relay of
  * its own, so the variant `node` stands for Python and Django too.
@@ -33,9 +33,9 @@ interface Shape {
 }
 
 const shapes: Readonly<Record<(typeof shapeNames)[number], Shape>> = {
-  plain: { rows: 2_000, threads: 1_000 },
-  debounced: { rows: 2_000, threads: 1_000, isDebounced: true },
-  'few-threads': { rows: 2_000, threads: 20 },
+  plain: { rows: 5_000, threads: 1_000 },
+  debounced: { rows: 5_000, threads: 1_000, isDebounced: true },
+  'few-threads': { rows: 5_000, threads: 20 },
   large: { rows: 200, threads: 100, payloadBytes: 243 * 1_024 },
 };
 

@@ -1,3 +1,4 @@
+import { limits } from '@spool/contracts';
 import type { OutboxRow } from './table.js';
 
 /** The rows of one request. */
@@ -17,7 +18,8 @@ export const batchesOf = (rows: readonly OutboxRow[]): Batch[] => {
   for (const row of rows) {
     const { queue, task } = row;
     let index = lastOfQueue.get(queue) ?? -1;
-    if (index < (lastOfThread.get(task.threadId) ?? 0)) index = batches.push({ queue, rows: [] }) - 1;
+    if (index < (lastOfThread.get(task.threadId) ?? 0) || batches[index]?.rows.length === limits.batchItems)
+      index = batches.push({ queue, rows: [] }) - 1;
     batches[index]?.rows.push(row);
     lastOfQueue.set(queue, index);
     if (typeof task.threadId === 'string') lastOfThread.set(task.threadId, index);

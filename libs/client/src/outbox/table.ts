@@ -77,8 +77,11 @@ const listedThreads = 10;
 
 const listedRows = 100;
 
-/** A page fits into one batch, even with the fields that the relay adds. */
-const pageLimit = { rows: limits.batchItems, bytes: limits.requestBodyBytes / 2 };
+/**
+ * Each queue of a page costs a request, so fewer rows would slow down an outbox with many queues. The bytes fit into one
+ * request, even with the fields that the relay adds.
+ */
+const pageLimit = { rows: 2_000, bytes: limits.requestBodyBytes / 2 };
 
 /** A page of tasks up to this size is always within its limit, so it needs only one query. */
 const smallTaskBytes = Math.floor(pageLimit.bytes / pageLimit.rows);
@@ -185,10 +188,10 @@ const blockedRow = z.object({
   refusal: z.string(),
 });
 
-/** Pads the ids to a power of ten by repeating the last id, so that only a few statements are ever prepared. */
+/** Pads the ids to a power of ten or a whole page by repeating the last id, so that few statements are prepared. */
 const padded = (ids: readonly bigint[]): bigint[] =>
   Array.from(
-    { length: 10 ** Math.ceil(Math.log10(ids.length)) },
+    { length: Math.min(10 ** Math.ceil(Math.log10(ids.length)), pageLimit.rows) },
     (_, index) => ids[index] ?? ids.at(-1) ?? 0n,
   );
 

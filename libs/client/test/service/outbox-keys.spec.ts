@@ -184,7 +184,7 @@ describe.each(shopKinds)('An outbox on %s', (kind) => {
   });
 
   it('relays a full page with a large task through such a library, past an open transaction', async () => {
-    const tasks = Array.from({ length: 600 }, (_, index) => ({
+    const tasks = Array.from({ length: 1_050 }, (_, index) => ({
       payload: 'x'.repeat(index === 7 ? 20_000 : 1),
     }));
     await write(...tasks);
@@ -203,6 +203,6 @@ describe.each(shopKinds)('An outbox on %s', (kind) => {
     });
 
     expect(await outbox().status()).toMatchObject({ pending: 1 });
-    expect((await client().queues.get(queue)).counts).toMatchObject({ ready: 1_200 });
+    expect((await client().queues.get(queue)).counts).toMatchObject({ ready: 2_100 });
   });
 });

@@ -163,7 +163,7 @@ describe('An outbox', () => {
   it('keeps the order of a thread across queues and pages, with three relays at once', async () => {
     const { outbox, client } = shop();
     const [first, second] = [await makeQueue(), await makeQueue()];
-    const types = Array.from({ length: 1_100 }, (_, index) => String(index));
+    const types = Array.from({ length: 2_200 }, (_, index) => String(index));
     for (let start = 0; start < types.length; start += 44)
       await outbox.enqueueBatch(
         shop().writer,
@@ -219,7 +219,7 @@ describe('An outbox', () => {
     await outbox.enqueue(shop().writer, full, stored);
     for (const [threadId, flood] of [
       ['near', 1],
-      ['far', 1_010],
+      ['far', 2_010],
     ] as const) {
       await outbox.enqueueBatch(
         shop().writer,
@@ -233,7 +233,7 @@ describe('An outbox', () => {
     const relay = outbox.relay({ client: client.child({ fetch: send }), logger });
     await relay.flush();
     expect([await typesIn('near'), await typesIn('far')]).toEqual([['a'], ['a']]);
-    expect(await outbox.status()).toMatchObject({ pending: 1_015, refused: 1 });
+    expect(await outbox.status()).toMatchObject({ pending: 2_015, refused: 1 });
     expect(send).toHaveBeenCalledTimes(5);
     expect(logger.error).toHaveBeenCalledTimes(1);
 
@@ -242,7 +242,7 @@ describe('An outbox', () => {
     await untilRelayed();
     await relay.stop();
     for (const thread of ['near', 'far']) expect(await typesIn(thread)).toEqual(['a', 'b', 'c']);
-    expect((await client.queues.get(full)).counts).toMatchObject({ ready: 1_012, waiting: 2 });
+    expect((await client.queues.get(full)).counts).toMatchObject({ ready: 2_012, waiting: 2 });
   });
 
   it.each([200, 401, 403, 404, 413])(

@@ -7,6 +7,8 @@ import java.util.List;
 
 /** The rows of one request. */
 record Batch(String queue, List<Valid> rows) {
+  private static final int MAX_ROWS = 1_000;
+
   /** Batches that are sent in turn keep the order of each thread, also across queues. */
   static List<Batch> allOf(List<Valid> rows) {
     var batches = new ArrayList<Batch>();
@@ -14,7 +16,8 @@ record Batch(String queue, List<Valid> rows) {
     var lastOfThread = new HashMap<String, Integer>();
     for (Valid row : rows) {
       int index = lastOfQueue.getOrDefault(row.queue(), -1);
-      if (index < lastOfThread.getOrDefault(row.threadId(), 0)) {
+      if (index < lastOfThread.getOrDefault(row.threadId(), 0)
+          || batches.get(index).rows().size() == MAX_ROWS) {
         index = batches.size();
         batches.add(new Batch(row.queue(), new ArrayList<>()));
       }

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the statements of an outbox. All but the insert borrow a connection and commit at once. */
 record OutboxTable(DataSource dataSource, String name, Warnings warnings) {
-  static final int PAGE_ROWS = 1_000;
+  /** Each queue of a page costs a request, so fewer rows would slow down many queues. */
+  static final int PAGE_ROWS = 2_000;
 
-  /** A page fits into one batch, even with the fields that the relay adds. */
+  /** The bytes fit into one request, even with the fields that the relay adds. */
   private static final int PAGE_BYTES = 8 * 1024 * 1024;
 
   /** A page of tasks up to this size is always within its limit, so it needs only one query. */
