@@ -288,7 +288,7 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
   describe.each(relays)('The pages of %s', (_name, startRelay) => {
     beforeEach(() => outbox().createTable());
 
-    it('have 2,000 rows, send up to 1,000 of a queue together, and wait for no open transaction', async () => {
+    it('have 2,000 rows, send up to 100 of a queue together, and wait for no open transaction', async () => {
       const queues = [await makeQueue(), queue, queue, queue];
       const rows = rowsOf(2_004, (index) => [
         queues[index % 4],
@@ -305,7 +305,7 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
       });
       await untilPending(relay, 0);
 
-      expect(sizes).toEqual([500, 1_000, 500, 1, 3, 1]);
+      expect(sizes).toEqual([...Array(20).fill(100), 1, 3, 1]);
       expect(await typesIn(`${queue}-1`)).toEqual(
         Array.from({ length: 251 }, (_, index) => String(8 * index + 1)),
       );
@@ -331,7 +331,7 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
       expect(await typesIn(queue)).toEqual(['a']);
     });
 
-    it('find a refused row with few requests, and hold back only its thread', async () => {
+    it('resend only the batch of a refused row, and hold back only its thread', async () => {
       await insert(
         ...rowsOf(1_000, (index) => [
           queue,
@@ -342,7 +342,7 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
       const sizes = watchBatches();
       await untilPending(startRelay(gateway().url), 2);
 
-      expect(sizes).toHaveLength(31);
+      expect(sizes).toEqual([...Array(6).fill(100), ...Array(100).fill(1), 100, 99, 100, 100]);
       expect(await typesIn(queue)).toEqual(['0', '250']);
     });
   });

@@ -46,11 +46,19 @@ describe('spool enqueue with large payloads', () => {
   const payload = { text: 'x'.repeat(243 * 1024) };
 
   it.each([
-    ['sends batches of 1 MiB', payload, [], [4, 4, 1]],
+    ['sends a file of over 8 MiB in batches of 1 MiB', payload, [], [...Array(8).fill(4), 2]],
+    ['keeps a smaller file in one batch', payload, [], [9]],
     ['keeps a join in one batch', payload, ['--join', '{"payload":null}'], [9]],
-    ['keeps an export in one batch', { payload, diedAt: '2027-01-01T00:00:00Z' }, ['--tasks'], [9]],
+    [
+      'keeps an export in batches of 8 MiB',
+      { payload, diedAt: '2027-01-01T00:00:00Z' },
+      ['--tasks'],
+      [33, 1],
+    ],
   ])('%s', async (_, item, options, batches) => {
-    const file = await fileWith(`${JSON.stringify(item)}\n`.repeat(9));
+    const file = await fileWith(
+      `${JSON.stringify(item)}\n`.repeat(batches.reduce((sum, tasks) => sum + tasks)),
+    );
     const { stdout } = await commandLineOf(spool).run([
       'enqueue',
       await new TaskCalls(spool.call).makeQueue(),

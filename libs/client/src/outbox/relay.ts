@@ -8,7 +8,7 @@ import { ProblemLog } from '../problem-log.js';
 import { mayBeFromGateway } from '../refusals.js';
 import { boundedRetryAfterMs, jitteredDelayMs, wait } from '../retry.js';
 import type { SpoolClient } from '../spool-client.js';
-import { batchesOf, partsOf, type Batch } from './batches.js';
+import { batchesOf, type Batch } from './batches.js';
 import { FullQueues } from './full-queues.js';
 import { RoundClock } from './round-clock.js';
 import { checkRow } from './rows.js';
@@ -186,7 +186,7 @@ export class OutboxRelay {
     return this.table.markRefused(id, reason, retryAtMs);
   }
 
-  /** Sends a batch. Spool stores all of a batch or nothing, so a refused batch is sent again in parts. */
+  /** Sends a batch. Spool stores all of a batch or nothing, so a refused batch is sent again row by row. */
   async #send({ queue, rows: all }: Batch, progress: Progress): Promise<void> {
     const { logger } = this.#options;
     const { round, heldThreads, fullQueues, blocked } = progress;
@@ -205,7 +205,7 @@ export class OutboxRelay {
     if (rejection === null) return void progress.confirmedIds.push(...rows.map(({ id }) => id));
     const { error, concernsTasks } = rejection;
     if (rows.length > 1) {
-      for (const part of partsOf({ queue, rows })) await this.#send(part, progress);
+      for (const row of rows) await this.#send({ queue, rows: [row] }, progress);
       return;
     }
     if (typeof first.task.threadId === 'string') heldThreads.add(first.task.threadId);

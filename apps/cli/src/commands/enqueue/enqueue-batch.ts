@@ -1,9 +1,10 @@
+import type { Source } from './enqueue-input.js';
 import type { ValidTask } from './enqueue-task.js';
 
 /** Well below the 16 MiB of a request. */
 export const maxBatchBytes = 8 * 1024 * 1024;
 /** A batch and its response take many times their size in memory, and a larger batch is no faster. */
-const usualBatchBytes = 1024 * 1024;
+const smallBatchBytes = 1024 * 1024;
 
 /** The tasks of the next call, in the order of the input. */
 export class Batch {
@@ -12,7 +13,7 @@ export class Batch {
 
   constructor(
     private readonly maxTasks: number,
-    private readonly maxBytes = usualBatchBytes,
+    private readonly source: Source | null = null,
   ) {}
 
   get isFull(): boolean {
@@ -20,8 +21,10 @@ export class Batch {
   }
 
   hasRoomFor({ bytes, origin }: ValidTask): boolean {
-    // Exported tasks are sorted only within their batch.
-    return !this.isFull && this.#bytes + bytes <= (origin === null ? this.maxBytes : maxBatchBytes);
+    const inputBytes = this.source?.size ?? this.source?.readBytes() ?? 0;
+    // An input that fits into one batch is stored whole or not at all. Exported tasks are sorted only within their batch.
+    const isSmall = inputBytes > maxBatchBytes && origin === null;
+    return !this.isFull && this.#bytes + bytes <= (isSmall ? smallBatchBytes : maxBatchBytes);
   }
 
   add(task: ValidTask): void {

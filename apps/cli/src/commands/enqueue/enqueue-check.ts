@@ -52,7 +52,7 @@ export const checkInput = async (
   report: (item: InvalidItem) => void,
 ): Promise<number> => {
   output.terminal.ending.describe = () => 'Nothing was sent.';
-  const batch = new Batch(batchTasks);
+  const batch = new Batch(batchTasks, input.source);
   let good = 0;
   try {
     for await (const item of input.items) {

@@ -12,10 +12,11 @@ Examples:
 
 Batches:
   By default, each line of the input is the JSON payload of one task. The
-  command sends the tasks in batches of up to 1,000 tasks and 1 MiB (8 MiB for
-  an export), and Spool accepts or refuses each batch as a whole. Only one batch
-  is in memory, so a file can have any size. At Spool's rate limit, the command
-  waits and then continues.
+  command sends the tasks in batches of up to 1,000 tasks and 8 MiB, and Spool
+  accepts or refuses each batch as a whole. An input of more than 8 MiB gets
+  batches of 1 MiB, unless it is an export. Only one batch is in memory, so a
+  file can have any size. At Spool's rate limit, the command waits and then
+  continues.
 
 Invalid lines:
   The command checks the whole file before it sends anything. A pipe can be read

@@ -10,7 +10,7 @@ export type JoinRequest = Parameters<SpoolClient['tasks']['enqueueJoin']>[2];
 
 /** The tasks of a join. They go in one call, so the whole input is read before anything is sent. */
 export class JoinBatch {
-  readonly #batch = new Batch(limits.batchItems, maxBatchBytes);
+  readonly #batch = new Batch(limits.batchItems);
   #isTooLarge = false;
 
   constructor(private readonly join: JoinRequest) {}

@@ -35,7 +35,7 @@ export class BulkEnqueue {
     private readonly options: Pass & { readonly keepGoing?: true },
   ) {
     this.input = options.input;
-    this.#batch = new Batch(options.batch);
+    this.#batch = new Batch(options.batch, options.input.source);
     this.#lastAccepted = options.skip;
     this.#bar = new ProgressBar(context.output.terminal.stderr);
   }

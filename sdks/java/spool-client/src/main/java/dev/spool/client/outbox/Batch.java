@@ -7,7 +7,11 @@ import java.util.List;
 
 /** The rows of one request. */
 record Batch(String queue, List<Valid> rows) {
-  private static final int MAX_ROWS = 1_000;
+  /**
+   * A batch must cross a slow link before its request times out. It can also overfill a queue by
+   * its size, and a refused batch costs a request for each row.
+   */
+  private static final int MAX_ROWS = 100;
 
   /** Batches that are sent in turn keep the order of each thread, also across queues. */
   static List<Batch> allOf(List<Valid> rows) {
@@ -28,18 +32,5 @@ record Batch(String queue, List<Valid> rows) {
       }
     }
     return batches;
-  }
-
-  /** Parts of 100, 10 or 1 rows, so that one bad row does not cost a request for each row. */
-  List<Batch> parts() {
-    int size = 1;
-    while (size * 10 < rows.size()) {
-      size *= 10;
-    }
-    var parts = new ArrayList<Batch>();
-    for (int start = 0; start < rows.size(); start += size) {
-      parts.add(new Batch(queue, rows.subList(start, Math.min(start + size, rows.size()))));
-    }
-    return parts;
   }
 }

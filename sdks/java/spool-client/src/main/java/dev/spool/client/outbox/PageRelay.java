@@ -129,8 +129,8 @@ final class PageRelay {
     if (rejection.isEmpty()) {
       rows.forEach(row -> confirmedIds.add(row.id()));
     } else if (rows.size() > 1) {
-      for (Batch part : new Batch(batch.queue(), rows).parts()) {
-        send(part, round, heldThreads, outages);
+      for (Valid row : rows) {
+        send(new Batch(batch.queue(), List.of(row)), round, heldThreads, outages);
       }
     } else {
       Valid row = rows.get(0);
