@@ -125,6 +125,7 @@ export class StepOperations implements Job {
    * later operations are not starved.
    */
   private steppedToId = '0';
+  private startAgain: (() => void) | undefined;
 
   constructor(
     private readonly database: Database,
@@ -134,6 +135,7 @@ export class StepOperations implements Job {
 
   listenForWork(start: () => void): void {
     this.notifier.onOperation(start);
+    this.startAgain = start;
   }
 
   /** Takes the steps that are due, for a second at most, and verifies ended operations. Returns the number of steps. */
@@ -146,6 +148,8 @@ export class StepOperations implements Job {
       steps += taken;
       if ((taken === 0 && isWholeRound) || performance.now() > deadline) break;
     }
+    // A run that has used up its time has left work, which need not wait for the next interval.
+    if (steps > 0 && performance.now() > deadline) this.startAgain?.();
     if (performance.now() >= this.verification.atMs) await this.verifyPage();
     return steps;
   }

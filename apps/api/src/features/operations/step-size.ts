@@ -7,7 +7,7 @@ import { countWithin } from '../../shared/collections.js';
 import { type CoveredTask, readLargePayloadSizes } from '../../store/operations/operation-tasks.js';
 
 /** A step starts with `fewest` tasks, and grows up to `most` for as long as it takes less than `ms`. */
-export const stepLimits = { fewest: 100, most: 1_000, ms: 40, payloadBytes: 8 * 1024 * 1024 } as const;
+export const stepLimits = { fewest: 100, most: 1_000, ms: 25, payloadBytes: 8 * 1024 * 1024 } as const;
 
 /** Returns the size of the next step, after a step of `size` tasks that took `tookMs`. */
 export const nextStepSize = (size: number, tookMs: number): number => {

@@ -4,7 +4,7 @@ import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
-import { OperationStepper } from '../../../src/features/operations/step-operations.job.js';
+import { OperationStepper, StepOperations } from '../../../src/features/operations/step-operations.job.js';
 import { nextStepSize } from '../../../src/features/operations/step-size.js';
 
 const { spool, here } = setUpReplica();
@@ -31,8 +31,8 @@ const stepSizes = async ({ id, action }): Promise<number[]> => {
 describe('The steps of an operation', () => {
   it.each([
     [100, 10, 200],
-    [100, 32, 125],
-    [400, 80, 200],
+    [100, 20, 125],
+    [400, 50, 200],
     [400, 5_000, 100],
     [900, 1, 1_000],
     [3, 1, 100],
@@ -47,6 +47,24 @@ describe('The steps of an operation', () => {
     const purge = await operations.create({ action: 'purge', filter: { queue } });
     expect(await stepSizes(purge)).toEqual([100, 200, 400, 800, 1_000, 200]);
     await expectConsistent(spool);
+  });
+
+  it('go on at once after a run of the job has used up its time', async () => {
+    const queue = await here.makeQueue();
+    await here.enqueue(queue);
+    await operations.create({ action: 'purge', filter: { queue } });
+    const { app } = spool.application;
+    const [job, start] = [app.get(StepOperations), jest.fn()];
+    job.listenForWork(start);
+    const now = jest.spyOn(performance, 'now').mockReturnValue(performance.now());
+    jest.spyOn(app.get(OperationStepper), 'stepGently').mockImplementationOnce(async () => {
+      now.mockReturnValue(performance.now() + 1_001);
+      return {};
+    });
+    await job.run();
+    expect(start).toHaveBeenCalledTimes(1);
+    await job.run();
+    expect(start).toHaveBeenCalledTimes(1);
   });
 
   it('hold at most 8 MiB of payloads, of live, cancelled and dead tasks, also in an undo', async () => {
