@@ -151,9 +151,9 @@ export const featureControls: readonly Control[] = [
     name: 'a purge takes what arrived later',
     layers: wrongApi(
       'features/operations/operation-steps.js',
-      'const pending = await readNextTasks(transaction.sql, operation, limit);',
-      `const covered = await readNextTasks(transaction.sql, operation, limit);
-      const newest = await transaction.sql.rows('SELECT id FROM tasks ORDER BY id DESC LIMIT ?', [limit]);
+      'const pending = await withinStepBytes(sql, await readNextTasks(sql, operation, limit));',
+      `const covered = await readNextTasks(sql, operation, limit);
+      const newest = await sql.rows('SELECT id FROM tasks ORDER BY id DESC LIMIT ?', [limit]);
       const pending = covered.map((task, index) => ({ ...task, taskId: newest[index]?.id ?? task.taskId }));`,
     ),
     reason: /^R25: purge \d+ took task \d+, which arrived later/,

@@ -19,5 +19,6 @@ it('The times that tests can set have their values for production', () => {
     maxSharedReadMs: 5_000,
     promptHangUpMs: 100,
     recheckRoundMs: 1_000,
+    workCheckMs: 10,
   });
 });
