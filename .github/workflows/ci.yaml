@@ -35,7 +35,7 @@ jobs:
       fail-fast: false
       matrix:
         step: ${{ fromJSON(needs.list.outputs.steps) }}
-        node: [24]
+        node: [26]
         # The oldest supported Node runs the quick tests too.
         include:
           - { step: test, node: 20 }
@@ -80,7 +80,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: brew install mariadb
       - run: npm test

@@ -21,9 +21,9 @@ it('runs each step that .ci/run lists as a job of its own, and all steps every n
   expect(at(parsed, 'env.SCOPE')).toMatch(/'schedule'.*&& 'all'/);
 });
 
-it('runs on Node 24, and the quick tests on Node 20 too', () => {
+it('runs on Node 26, and the quick tests on Node 20 too', () => {
   expect(at(parse(workflow), 'jobs.step.strategy.matrix')).toMatchObject({
-    node: [24],
+    node: [26],
     include: [{ step: 'test', node: 20 }],
   });
 });

@@ -36,7 +36,8 @@ function dependenciesOf(packages, place) {
 /** @param {string} text */
 function licenceOf(text) {
   if (/ (OR|AND|WITH) /.test(text)) return new Models.LicenseExpression(text);
-  return SPDX.isSupportedSpdxId(text) ? new Models.SpdxLicense(text) : new Models.NamedLicense(text);
+  const Licence = SPDX.isSupportedSpdxId(text) ? Models.SpdxLicense : Models.NamedLicense;
+  return new Licence(text);
 }
 
 /** @param {string} fullName */

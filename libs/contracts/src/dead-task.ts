@@ -34,7 +34,9 @@ const errorType = z.string().min(1).max(limits.errorTypeCharacters);
 const severalOf = (value: z.ZodString, noun: string) =>
   z
     .custom<string | readonly string[]>()
-    .transform((given) => [given].flat().flatMap((one) => (typeof one === 'string' ? one.split(',') : [one])))
+    .transform((given) =>
+      [given].flat().flatMap((one: unknown) => (typeof one === 'string' ? one.split(',') : [one])),
+    )
     .pipe(
       z
         .array(value)

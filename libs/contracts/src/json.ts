@@ -119,6 +119,7 @@ export const jsonText = (maxBytes: number, name: string) =>
         more: { path?: (string | number)[]; params?: object } = {},
       ): JsonText => {
         context.issues.push({ code: 'custom', input: undefined, message, path: [], ...more });
+        // oxlint-disable-next-line typescript/no-unsafe-never -- zod discards this value after an issue
         return z.NEVER;
       };
       if (value === undefined) return refuse(`"${name}" is required. Send null if you have no data.`);

@@ -49,6 +49,7 @@ export const scheduleSpec = z
   .transform(({ cron, timeZone, everyMs, anchor }, context): ScheduleSpec => {
     const refuse = (path: string[], message: string): ScheduleSpec => {
       context.issues.push({ code: 'custom', input: undefined, path, message });
+      // oxlint-disable-next-line typescript/no-unsafe-never -- zod discards this value after an issue
       return z.NEVER;
     };
     if (cron === undefined && everyMs === undefined)

@@ -1,4 +1,4 @@
-/** The files of a stand-in for `node:24-slim`, which needs no registry of images: a minimal Debian, and Node. */
+/** The files of a stand-in for `node:26-slim`, which needs no registry of images: a minimal Debian, and Node. */
 import { existsSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
@@ -6,7 +6,7 @@ import { withExclusiveLock } from '../../system/processes.mjs';
 import { outputOf } from './commands.mjs';
 
 const debian = 'bookworm';
-const node = '24.16.0';
+const node = '26.10.0';
 
 export const standInName = `Debian ${debian} with Node ${node}`;
 

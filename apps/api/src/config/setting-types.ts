@@ -58,6 +58,7 @@ export const pemFile = (kind: string, parse: (content: string) => unknown) =>
       } catch (error) {
         const code: unknown = isNativeError(error) ? Reflect.get(error, 'code') : error;
         context.addIssue(`must be a file that can be read (${String(code)})`);
+        // oxlint-disable-next-line typescript/no-unsafe-never -- zod discards this value after an issue
         return z.NEVER;
       }
     })

@@ -63,6 +63,7 @@ const formOf = (takenNames: readonly string[]) =>
       // A list is one field.
       for (const { path, message } of parsed.error.issues)
         context.addIssue({ code: 'custom', path: path.slice(0, 1), message });
+      // oxlint-disable-next-line typescript/no-unsafe-never -- zod discards this value after an issue
       return z.NEVER;
     });
 

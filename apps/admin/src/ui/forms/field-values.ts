@@ -9,6 +9,7 @@ export const duration = z.string().transform((text, context) => {
     input: text,
     message: 'Write a number and ms, s, min, h or d: 30 s.',
   });
+  // oxlint-disable-next-line typescript/no-unsafe-never -- zod discards this value after an issue
   return z.NEVER;
 });
 
@@ -16,6 +17,7 @@ export const number = z.string().transform((text, context) => {
   const value = Number(text);
   if (text.trim() !== '' && Number.isFinite(value)) return value;
   context.issues.push({ code: 'custom', input: text, message: 'This must be a number.' });
+  // oxlint-disable-next-line typescript/no-unsafe-never -- zod discards this value after an issue
   return z.NEVER;
 });
 

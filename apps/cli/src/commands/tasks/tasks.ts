@@ -126,7 +126,7 @@ const withTime = (text: string, at: string | undefined): string =>
   at === undefined ? text : `${text} ${formatTime(at)}`;
 
 /** A code of a later release is printed as it is. The type keeps a known code from getting here. */
-const asCode = (code: never): string => code;
+const asCode = (code: never): string => String(code);
 
 /** Describes when a task or a thread runs next. */
 export const describeNextStep = ({ code, taskId, at, ahead }: NextStep): string => {
