@@ -49,6 +49,9 @@ export interface ProblemDescription {
  * Spool refused a call. Branch on `code`, because the wording of the message can change. The code
  * `unexpected_answer` means that something else responded, such as a proxy, so the call may have taken effect.
  *
+ * `instanceof` works for the client's errors even if your program loads several copies of the package, for example as
+ * CommonJS and as an ES module.
+ *
  * @see `docs/reference/rest.md`
  */
 export class SpoolProblem extends Error implements ProblemDescription {

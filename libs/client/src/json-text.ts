@@ -29,7 +29,11 @@ const randomMark = (): string => globalThis.crypto.getRandomValues(new Uint32Arr
  * A payload, result or progress as JSON text, or any part of such a value. Spool keeps its numbers exactly as they
  * are written.
  *
- * @see `docs/specification/node.md#exact-numbers`
+ * The client sends the header `Spool-Numbers: exact` when a JsonText needs it. If Spool does not confirm the header,
+ * the numbers may have been rounded, and the client warns once. The client refuses a plain number that JavaScript may
+ * have rounded already, such as `2 ** 60`, even beside a JsonText.
+ *
+ * @see `libs/client/README.md#exact-numbers`
  */
 export class JsonText {
   static {

@@ -179,7 +179,22 @@ const reduce = (value: unknown, walk: Walk): unknown => {
  * Copies a thrown value without the requests, rows and other data that it may hold. An error keeps its type, message,
  * codes, stack and causes, also in its JSON. The worker stores and logs errors in this form.
  *
- * @see `docs/specification/node.md#what-a-stored-error-holds`
+ * Any other object keeps the values of the fields below, and its other fields appear only by name. For example, the
+ * cause `{ code: 'E42', card }` becomes `{"code":"E42","card":"[left out]"}`.
+ *
+ * - Where: `property`, `field`, `path` and `instancePath`.
+ * - Why: `message`, `msg`, `errorMessage`, `error_description`, `reason`, `detail` and `constraints`.
+ * - Which kind: `type`, `_tag`, `code`, `errorCode`, `status` and `statusCode`.
+ * - What lies below: `error`, `errors`, `formErrors`, `fieldErrors`, `issues`, `children` and `cause`.
+ *
+ * The same rule applies to the `response` of Nest's `HttpException` and to the `issues` of a validator's error. They
+ * get a line of their own in the stored stack, which never changes the error group. A list keeps 50 items, and an
+ * object 50 names.
+ *
+ * `task.logger` makes this copy for you, unless your logger has a method `child`, as pino has. `task.logger` is then
+ * that child itself.
+ *
+ * @see `docs/guides/workers.md#what-a-stored-error-holds`
  */
 export const printableError = (thrown: unknown): unknown =>
   reduce(thrown, { objectsLeft: maxObjects, holders: [] });

@@ -30,6 +30,11 @@ type TaskMembers = Pick<TaskRequest, NullableMember> & WithoutNull<Omit<TaskRequ
  * - `dedupKey` prevents a second task with the same key within the dedup window.
  * - `dedupMode: 'debounce'` runs only the last of several enqueues with one key. `maxDelayMs` limits how long it waits.
  *
+ * JSON has no `Infinity` or `NaN`. For an infinite duration such as `dedupWindowMs`, the client sends the longest
+ * duration that Spool accepts. With `maxAttempts: Infinity`, the task gets the `maxAttempts` of its queue, and the
+ * client warns once. The client throws a RangeError if `delayMs`, `maxDelayMs` or `ttlMs` is infinite, or if any
+ * duration is `NaN`.
+ *
  * @see `docs/reference/task-fields.md#options-of-an-enqueue`
  */
 export type NewTask<Payload = unknown> = TaskMembers & {

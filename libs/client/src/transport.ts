@@ -100,17 +100,31 @@ export interface SpoolClientOptions {
   /**
    * Your own `fetch` for all requests. By default, the client uses the global `fetch`, or on Node the connections that
    * underlie it. The client passes `cache: 'no-store'`, so that no framework caches a response.
+   *
+   * The client leaves that option out on a runtime whose `Request` refuses it.
+   *
+   * On Node, the client opens new connections after 55 seconds without a request, because a frozen process wakes up
+   * with connections that Spool has closed. If you pass a `fetch` or configure its dispatcher, the connections are up
+   * to your code.
+   *
+   * @see `libs/client/README.md#caveats`
    */
   readonly fetch?: typeof fetch;
   /**
    * How long a call may take with all its retries, before it rejects with a `SpoolTimeoutError`. The default is
    * 30,000 ms. The `waitMs` of a dequeue is added to it.
+   *
+   * `Infinity` means no limit. The client throws a RangeError for 0, a negative number or `NaN`.
    */
   readonly timeoutMs?: number;
   /**
    * How the client retries calls that are safe to repeat. Retries are on by default, and `false` turns them off.
    *
-   * @see `docs/specification/node.md#retries-and-connections`
+   * The client retries after a lost connection, and after the status 408, 429, 502, 503 or 504. Reads, keepalives and
+   * the calls that complete, fail or release a task are safe to repeat. An enqueue is safe only if a retry cannot
+   * create a second task. For that, a task with `dedupWindowMs: 0` counts as a task without a `dedupKey`.
+   *
+   * @see `docs/guides/deduplication.md#repeat-an-enqueue-safely`
    */
   readonly retry?: RetryOptions | false;
   /** Extra headers to send with every request. */
@@ -129,7 +143,29 @@ export interface SpoolClientOptions {
    * - With `true`, the client merges calls even in a browser or with middleware, and your middleware then sees
    *   batches. Give each task its own `traceparent`, or else the task gets the trace of the batch.
    *
-   * @see `docs/specification/node.md#merged-enqueues`
+   * A call is sent at once if no other enqueue for its queue is in flight. A batch has up to 100 calls and 256 KiB.
+   * Rate limits, metrics and the log count it as one request, and the errors of its calls share one `requestId`. These
+   * calls are never merged:
+   *
+   * - A call that has its own `signal`, `timeoutMs` or `headers`.
+   * - A call whose `dedupMode` is `replace` or `debounce`.
+   * - Any call of a client that has an `Idempotency-Key` in its `headers`.
+   * - A call of a client from `child` with a call of its parent.
+   *
+   * Calls for one queue that share a `threadId` or a `dedupKey` are stored in the order of the calls. Each waits for
+   * the responses to the earlier ones, which counts towards its timeout. Any other call waits only if two requests for
+   * its queue are in flight, and at most until the older one is 50 ms old. Two calls that are never merged can reach
+   * Spool in either order, and `enqueueBatch` can overtake any call.
+   *
+   * If a batch fails:
+   *
+   * - After a 4xx status other than 401, 408 and 429, the client resends the calls one by one. A refused task therefore
+   *   fails only its own call.
+   * - If the connection is lost, all calls fail, unless they are safe to retry. Calls with and without a `dedupKey`
+   *   never share a batch, so merging makes no call unsafe.
+   * - If a gateway keeps closing the connection or returning another error status, the client resends calls with a
+   *   `dedupKey` one by one. Without keys, all calls fail, because Spool may already have stored the tasks.
+   * - If a gateway never responds, all calls time out.
    */
   readonly mergeEnqueues?: boolean | undefined;
   /**

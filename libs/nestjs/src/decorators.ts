@@ -8,8 +8,13 @@ import type { ProcessorOptions } from './module-options.js';
  * module. The module starts one worker for each `@Processor` decorator, so a class with two decorators serves two
  * queues. The worker logs through Nest's logger by default.
  *
- * Nest's guards, interceptors, pipes and filters do not apply to handlers, and the module warns at the start if a
- * processor has one. Use the option `middleware` instead.
+ * Other decorators can stand above or below this one, even if they replace the class. A subclass inherits the handlers
+ * and listeners of its base class. A method that overrides one of them has only its own decorators.
+ *
+ * Nest's guards, interceptors, pipes and filters do not apply to handlers. Use the option `middleware` instead. The
+ * application fails to start if a processor, or one of its handlers or listeners, has a guard or a pipe. If that may
+ * belong to a route or to another library's handler in the same class, the module only warns, as it does for
+ * interceptors and filters. Global guards and pipes play no part.
  */
 export const Processor = (queue: string, { scope, ...options }: ProcessorOptions = {}): ClassDecorator =>
   applyDecorators(
@@ -35,7 +40,8 @@ export const OnTask = (type = '*', limits: HandlerLimits = {}): MethodDecorator 
  * To send dead tasks to an error tracker, listen to `died`, which passes `{ task, error }`. Add a middleware that
  * gives each task its own scope in the tracker, so that one task's user does not leak into the next task.
  *
- * @see `docs/specification/node.md#events`
+ * `AllWorkerEvents` of the client lists the events and their fields.
+ *
  * @see `docs/guides/workers.md#report-dead-tasks`
  */
 export const OnWorkerEvent = (name: keyof AllWorkerEvents): MethodDecorator => mark('spool:event', name);

@@ -38,6 +38,8 @@ export interface SpoolOutboxOptions extends OutboxOptions {
    * The options of the relay, which sends the committed tasks to Spool. Every replica of your application runs one,
    * unless this is `false`, as when `spool relay` runs elsewhere. The API key needs the scope `enqueue`, and the relay
    * warns at the start if the key lacks it.
+   *
+   * To find out, it sends an empty batch to the queue name `outbox-key-check`.
    */
   readonly relay?: boolean | Omit<RelayOptions, 'client'>;
 }

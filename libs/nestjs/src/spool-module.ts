@@ -49,7 +49,14 @@ class SpoolQueuesModule {}
  * Import `forRoot` once, or `forRootAsync` if the options need another provider. The module is global, so every
  * provider can inject `SpoolClient`, `SpoolOutbox` and `SpoolHealthIndicator`.
  *
- * @see `docs/specification/node.md#nestjs`
+ * The workers start after all `onApplicationBootstrap` hooks have succeeded. If such a hook calls `enqueueAndWait` or
+ * `waitFor`, they start at that moment, because the hook would otherwise wait forever.
+ *
+ * The module uses the client of the package `@spool/client` or `spool`, if the application has installed one. Otherwise
+ * it uses a bundled copy, which you import from `@spool/nestjs/client`, `@spool/nestjs/client/outbox` and
+ * `@spool/nestjs/client/testing`.
+ *
+ * @see `libs/nestjs/README.md`
  */
 @Module({
   imports: [DiscoveryModule],

@@ -52,7 +52,30 @@ const maxRunsPerAdvance = 100_000;
  * order, retries, holds and limits. Its clock stands still until {@link advance}. If you use a feature that it lacks,
  * the call rejects with a SpoolProblem of status 501 that names the feature.
  *
- * @see `docs/specification/node.md#memoryspool`
+ * It supports these features:
+ *
+ * - Declaring, creating, changing, reading, pausing and resuming queues and schedules, and triggering and deleting
+ *   schedules.
+ * - All calls with which producers enqueue tasks and workers process tasks.
+ * - Listing tasks by queue, state, type, thread or tag, and rescheduling and deleting them.
+ * - Deduplication with `maxDelayMs`, superseded tasks and `outboxKey`. A batch cannot repeat a key with `replace` or
+ *   `debounce`.
+ * - Follow-ups, joins, expiry and lookahead.
+ * - Exact numbers. Enqueue a `JsonText` to imitate a producer in another language. {@link tasks} returns a number that
+ *   JavaScript cannot hold as a string, and `client.child({ json: 'text' })` reads the stored text.
+ * - Pausing and limiting one limit key, and listing these overrides.
+ * - Listing, restarting and deleting dead tasks.
+ * - Listing the tasks of a thread, and holding, releasing and resolving threads.
+ *
+ * It differs from the real service in these ways:
+ *
+ * - Backoffs have no jitter, so each retry waits for the full delay.
+ * - Error messages and log lines are not shortened.
+ * - A queue has no `breakerStatus`, and the secrets of its `push` are not hidden.
+ * - Stack traces are not read. Listed tasks have no `rootCause`, and the `rootCause` of a hold is the reported error.
+ * - The `group` of a dead task and the `unhandledTypes` of a queue are always empty.
+ *
+ * @see `docs/guides/testing.md`
  */
 export class MemorySpool {
   /** A client of this Spool, for producers and for workers. */

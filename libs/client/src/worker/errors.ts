@@ -73,7 +73,12 @@ export class PauseLimitKeyError extends RetryAfterError {
   }
 }
 
-/** The abort reason of `task.signal` when the handler has exceeded its `timeoutMs`. */
+/**
+ * The abort reason of `task.signal` when the handler has exceeded its `timeoutMs`.
+ *
+ * The worker keeps the lease until the handler ends, but for at most one keepalive timeout. The attempt then fails with
+ * the error type `HANDLER_TIMEOUT`, unless the handler has returned and has never read its signal.
+ */
 export class HandlerTimeoutError extends Error {
   static {
     brand(this, 'HandlerTimeoutError');
@@ -105,7 +110,10 @@ export class WorkerStoppedError extends Error {
 /**
  * How a lease was lost before its task was settled.
  *
- * @see `docs/specification/node.md#events`
+ * - `refused`: Spool rejected the lease token, for example because an operator deleted the task.
+ * - `lapsed`: the lease was about to expire, because no keepalive reached Spool or the attempt reached the queue's
+ *   `maxRunMs`. The worker also reports `lapsed` when it stops resending an outcome that did not get through.
+ * - `stopped`: the worker shut down before it could report the outcome.
  */
 export type LeaseLoss = 'refused' | 'lapsed' | 'stopped';
 
@@ -118,6 +126,8 @@ const lossTexts: Record<LeaseLoss, string> = {
 /**
  * The reason of `task.signal` when the worker has lost the lease. Stop working, because another worker may have
  * the task.
+ *
+ * When an operator deletes a running task or takes it back, the signal normally fires within a second.
  */
 export class LeaseLostError extends Error {
   static {
@@ -155,6 +165,8 @@ export class UnusableResultError extends NonRetryableError {
 
 /**
  * Spool refused the follow-ups of a task. The task dies, because a retry would repeat work that is already done.
+ *
+ * The worker emits `failed` with this error.
  *
  * @see `docs/reference/guarantees.md#f3-refused-alone`
  */

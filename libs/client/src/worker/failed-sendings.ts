@@ -9,6 +9,9 @@ import type { Settlement } from './settlement.js';
  *   lease.
  *
  * An error other than a refusal may be a partial outage, so its limits are higher.
+ *
+ * With the default timers, 4 refusals take about a second, and 8 other failures about 8 seconds. Six extensions take
+ * about a minute, and 30 about five minutes.
  */
 const afterRefusal = { strikes: 4, extensions: 6 };
 const afterOtherError = { strikes: 8, extensions: 30 };

@@ -23,6 +23,9 @@ export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reserva
    * If a handler has read the signal and returns after it fired, its work counts as unfinished, whatever it returns. A
    * stop then releases the task, and a timeout fails the attempt. A handler that keeps running still counts towards
    * `concurrency`, and this process starts no other task of its thread until it returns.
+   *
+   * A copy such as `{ ...task }` reads the signal. Middleware that only passes the signal on does not count, but
+   * middleware that checks it or listens to it does.
    */
   readonly signal: AbortSignal;
   /**
@@ -44,8 +47,11 @@ export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reserva
    * Adds a task that Spool enqueues in the same transaction as the completion of this task. If this attempt does
    * not complete, the follow-up is not enqueued.
    *
+   * The call copies and validates the task at once. With typed jobs, it checks the payload if your definitions include
+   * the task's type, even for another queue. A task of any other type needs a `queue`.
+   *
    * @throws {TypeError} If the task is invalid.
-   * @throws {RangeError} If the follow-ups exceed 1,000 tasks or 4 MB.
+   * @throws {RangeError} If the follow-ups exceed 1,000 tasks, 4 MB or 98,304 JSON values.
    * @throws {Error} If the handler has already ended.
    * @see `docs/guides/follow-ups.md`
    */
@@ -53,15 +59,30 @@ export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reserva
 }
 
 /**
- * Processes a task. Its return value is the task's result, and an exception fails the attempt. So does a
- * returned `Error`, a `Response` that is not ok, or an array with a promise that rejects. If it returns an Observable,
- * the worker subscribes once, and the last value is the result.
+ * Processes a task. Its return value is the task's result, and an exception fails the attempt. So does a returned
+ * `Error`, and a `Response` that is not ok (`RESPONSE_NOT_OK`). Middleware sees both as exceptions. If the result is
+ * not JSON or is too large, the task completes with the reason as its `resultError`.
  *
- * A task runs at least once. Send other systems an id from your payload, or else `idempotencyKeyOf(task)`, so that
- * they can recognise a repeated request. Do not send `task.id`, because a restart changes it. Also send
- * `task.leaseToken`, so that they can refuse a run that has lost its lease.
+ * Some results stand for work. The worker looks at what the outermost middleware returns:
  *
- * @see `docs/specification/node.md#results-and-errors`
+ * - It awaits a promise or another thenable.
+ * - It waits until all real promises of an array have settled, as for `ids.map(send)`. A rejection fails the attempt,
+ *   and otherwise their values are the result.
+ * - It subscribes once to an Observable, and waits for the end. The last value is the result, an empty Observable is a
+ *   success, and an error fails the attempt. When `task.signal` fires, the worker unsubscribes, and the task does not
+ *   complete.
+ * - It does not run a function, a stream that has not ended, an iterator, a Subject or a pipe from one, or an array of
+ *   Observables or queries. The task completes with a `resultError`. A typed job that requires a result dies with
+ *   `UNUSABLE_RESULT`.
+ * - It fails the attempt with `LAZY_RESULT` if the handler is a generator function that nothing has iterated.
+ *
+ * Do not return an endless Observable, or a cold one to which you have already subscribed, because that would run
+ * twice. The worker subscribes after the middleware has ended. Return `lastValueFrom(observable)` if the work must run
+ * inside a middleware's transaction or span, or if the Observable is piped from a Subject.
+ *
+ * A task runs at least once. Send other systems an id from your payload, or else `idempotencyKeyOf(task)`, so that they
+ * can recognise a repeated request. Do not send `task.id`, because a restart changes it. Also send `task.leaseToken`,
+ * so that they can refuse a run that has lost its lease.
  */
 export type Handler = (task: WorkerTask) => unknown;
 
@@ -72,6 +93,9 @@ export interface HandlerLimits {
   /**
    * How many tasks of this type may run at once. By default, only the worker's `concurrency` limits them. The
    * handler `*` cannot have this option.
+   *
+   * When a type has reached its limit, the worker goes on taking the other types. A worker with a `*` handler cannot
+   * skip a type, so there the waiting tasks of the limited type can delay other tasks.
    */
   readonly concurrency?: number;
 }
@@ -116,7 +140,8 @@ export interface WorkerBehaviour {
    * One function that gets every task, or an object with a handler for each type. The handler named `*` gets every
    * task that has no handler of its own, including tasks without a type.
    *
-   * @see `docs/specification/node.md#which-tasks-a-worker-takes`
+   * A dequeue can list at most 200 types, so a worker with more handlers takes every task. An attempt without a handler
+   * then fails with the error type `NO_HANDLER`.
    */
   readonly handlers: Handlers;
   /** How many tasks the worker runs at once, from 1 to 10,000. The default is 10. */
@@ -124,12 +149,17 @@ export interface WorkerBehaviour {
   /**
    * How many extra tasks the worker may lease in advance, if it expects to start them within 100 ms. The default
    * is the value of `concurrency`, and 0 turns this off.
+   *
+   * If such a task has not started after half a second, the worker gives it back for another worker. That limit doubles
+   * each time, up to 30 seconds, and is reset when a handler finishes.
    */
   readonly prefetch?: number;
   /**
    * How many further tasks of a thread the worker may reserve with each task, from 0 to 250. The default is 250, and
    * 0 turns lookahead off. This applies only if the queue has `lookahead`. The worker reserves fewer tasks when its
    * handlers are slow.
+   *
+   * The tasks of one lease count as a single task towards `concurrency`.
    *
    * @see `docs/guides/hot-threads.md`
    */

@@ -34,7 +34,10 @@ export interface StartOptions {
 
 /** How to stop a worker. */
 export interface StopOptions {
-  /** How long running handlers may continue before their signals fire. The default is 25,000 ms. */
+  /**
+   * How long running handlers may continue before their signals fire. The default is 25,000 ms, and `Infinity` means no
+   * limit.
+   */
   readonly graceMs?: number;
 }
 
@@ -54,11 +57,15 @@ const defaultGraceMs = 25_000;
 const defaultKeepaliveTimeoutMs = 30_000;
 
 /**
- * Dequeues the tasks of one queue and runs handlers on them, until it is stopped. During an outage of Spool, the
- * worker keeps its results and sends them afterwards.
+ * Dequeues the tasks of one queue and runs handlers on them, until it is stopped.
+ *
+ * During an outage of Spool, the worker keeps its results for five minutes beyond their leases, and sends them
+ * afterwards. The event `error` reports every failed request.
+ *
+ * A change of the queue's `keepaliveTimeoutMs`, `maxRunMs` or `lookahead` applies to the next task that the worker
+ * dequeues. A running task keeps its keepalive timeout, but follows the new `maxRunMs`.
  *
  * @see `docs/guides/workers.md`
- * @see `docs/specification/node.md#the-worker`
  */
 export class Worker {
   readonly #settings: WorkerSettings;
@@ -194,7 +201,7 @@ export class Worker {
    * Adds a listener, which gets one object with the fields of the event. Returns a function that removes the
    * listener.
    *
-   * @see `docs/specification/node.md#events`
+   * {@link AllWorkerEvents} lists the events and their fields.
    */
   on<Name extends keyof AllWorkerEvents>(name: Name, listener: Listener<AllWorkerEvents[Name]>): () => void {
     return this.#events.on(name, listener);
@@ -206,6 +213,11 @@ export class Worker {
    *
    * Once the promise has resolved, no error stops the worker. The worker keeps trying, and shows the error in
    * {@link dequeueProblem}.
+   *
+   * Every handler, listener and `onMetric` call begins with the `AsyncLocalStorage` values that are active in this
+   * call. A value from `enterWith` does not leak into other tasks. The requests of the worker begin with the same
+   * values, except for OpenTelemetry's current span, and so do those of an outbox relay. With another tracer, call
+   * `start` outside any span.
    *
    * @throws {SpoolProblem} If the API key, its scope or the queue is wrong. The worker then stops. If nothing
    *   awaits the start, the worker emits an `error` event and tries again instead.
@@ -228,15 +240,15 @@ export class Worker {
   }
 
   /**
-   * Stops the worker. It releases the tasks that it has not started, and gives running handlers `graceMs` to
-   * finish. After that, it fires their signals, and releases the task of each handler that throws.
+   * Stops the worker. It releases the tasks that it has not started, and gives running handlers `graceMs` to finish.
+   * After that, it fires their signals, and waits half a second for them. It releases the task of each handler that
+   * throws or has read its signal. A handler that returns without having read it completes its task.
    *
-   * Resolves when Spool has confirmed all outcomes, at most 5.5 s after the grace period. A second call waits for
-   * the same stop.
+   * Resolves when Spool has confirmed all outcomes, at most 5.5 s after the grace period. A second call waits for the
+   * same stop.
    *
    * @throws {RangeError} If `graceMs` is not a duration. The worker then keeps running.
    * @see `docs/guides/workers.md#start-and-stop`
-   * @see `docs/specification/node.md#shutdown`
    */
   async stop({ graceMs = defaultGraceMs }: StopOptions = {}): Promise<void> {
     const { queue, workerId } = this.#settings;
