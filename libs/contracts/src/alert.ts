@@ -49,7 +49,7 @@ export const alertChannelConfiguration = z
   .strictObject({
     type: alertChannelType,
     url: orUnset(z.string().max(limits.urlCharacters)).meta({
-      description: `An http or https address, or an smtp or smtps address for e-mail. Leave it out, or send \`${hiddenValue}\`, to keep the stored address.`,
+      description: `An http or https address, or an smtp or smtps address for e-mail. Leave it out, or send \`${hiddenValue}\`, to keep the stored address. A new channel needs it.`,
       examples: ['https://shop.example/alerts'],
     }),
     minSeverity: orDefault(healthProblemSeverity, 'warning'),
@@ -78,14 +78,19 @@ export type AlertChannelConfiguration = z.output<typeof alertChannelConfiguratio
 export const alertChannel = z.object({
   name: z.string(),
   type: alertChannelType,
-  url: z.string().describe(`Always \`${hiddenValue}\`.`),
+  url: z.string().describe(`Always \`${hiddenValue}\`. The log and the audit log never have it either.`),
   minSeverity: healthProblemSeverity,
   queues: z.array(z.string()),
   from: z.string().nullable(),
   to: z.array(z.string()),
   lastSentAt: timestampOut.nullable(),
   failingSince: timestampOut.nullable(),
-  error: z.string().nullable().describe('Why the channel is failing.'),
+  error: z
+    .string()
+    .nullable()
+    .describe(
+      'Why the channel is failing, without the host name. The failure ends when a complete message arrives, or a test message while no alert waits for a retry.',
+    ),
 });
 export type AlertChannel = z.infer<typeof alertChannel>;
 

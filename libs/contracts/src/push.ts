@@ -50,7 +50,7 @@ const pushHeaders = z
 /** Delivers the tasks of a queue as HTTP requests. */
 export const queuePush = z.strictObject({
   url: outboundUrl.describe(
-    `The address to which Spool posts each task. Responses show credentials and the query as \`${hiddenValue}\`. Send the address back in that form to keep them.`,
+    `The address to which Spool posts each task. Responses show credentials and the query as \`${hiddenValue}\`. Send the address back in that form to keep them. If you change the scheme, host or port, send the credentials, the query and the values of `headers` again, because Spool never sends stored credentials to a different server.`,
   ),
   timeoutMs: wholeNumber(limits.minPushTimeoutMs, limits.pushTimeoutMs)
     .default(30_000)
@@ -58,15 +58,15 @@ export const queuePush = z.strictObject({
   graceMs: wholeNumber(0, limits.pushGraceMs)
     .default(5_000)
     .describe(
-      'Extra time for a handler that may still be running, for example after a timeout. The thread waits until `timeoutMs` plus `graceMs` after the request began.',
+      'Extra time for a handler that may still be running, for example after a timeout. The thread waits until `timeoutMs` plus `graceMs` after the request began. The queue’s `maxRunMs` must be 0, or at least that sum.',
     ),
   concurrency: wholeNumber(1, limits.pushConcurrency)
     .default(10)
-    .describe('The largest number of requests that each replica sends at once.'),
+    .describe('The largest number of requests that each replica sends at once. If you lower it, the open requests still finish. To cap the total of all replicas, give the queue `limits`.'),
   headers: pushHeaders
     .optional()
     .describe(
-      `Headers for every request, such as \`Authorization\`. Responses show each value as \`${hiddenValue}\`. Send that text back, or leave \`headers\` out, to keep the stored values.`,
+      `Headers for every request, such as \`Authorization\`. Responses show each value as \`${hiddenValue}\`. Send that text back, or leave \`headers\` out, to keep the stored values. In a patch, \`null\` removes a header. You cannot set \`Host\`, \`Content-*\`, \`Spool-*\`, \`webhook-*\`, \`traceparent\` or a connection header such as \`Transfer-Encoding\`.`,
     ),
 });
 export type QueuePush = z.output<typeof queuePush>;
@@ -88,7 +88,7 @@ export const queuePushRequest = queuePush.extend({
     )
     .optional()
     .describe(
-      'The key with which Spool signs its requests. If you leave it out, Spool keeps the stored secret or generates a secret. Responses with the queue never include it. After a change, Spool also signs with the previous secret for a day.',
+      'The key with which Spool signs its requests: `whsec_` and 24 to 64 random bytes in base64. If you leave it out, Spool keeps the stored secret or generates a secret. Responses with the queue never include it. After a change, Spool also signs with the previous secret for a day, or until the next change.',
     ),
 });
 export type QueuePushRequest = z.output<typeof queuePushRequest>;
@@ -127,6 +127,8 @@ export const pushRoutes = {
     permission: ['admin'],
     action: 'queue.rotate-push-secret',
     summary: 'Create a new push secret; Spool also signs with the old secret for a day',
+    description:
+      'An administrator who is limited to some queues can read and rotate their signing secrets. That administrator gets 403 for setting a signing secret, a header value or a query string. This holds even for the stored value, so that the response cannot confirm a guess.',
     params,
     query: noMembers,
     body: noMembers.default({}),
@@ -136,6 +138,8 @@ export const pushRoutes = {
     permission: ['admin'],
     action: 'queue.test-push',
     summary: 'Send a test request to a queue’s push address',
+    description:
+      'Posts a made-up task of the type `spool.test`, and waits up to 10 seconds for the response.',
     params,
     query: noMembers,
     body: z.strictObject({ payload: jsonText(limits.progressBytes, 'payload').optional() }).prefault({}),

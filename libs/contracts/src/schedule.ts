@@ -41,10 +41,18 @@ export type ScheduleSpec = CronSpec | IntervalSpec;
 /** A specification of times: `cron` in a `timeZone`, or `everyMs` from an `anchor`. */
 export const scheduleSpec = z
   .strictObject({
-    cron: orUnset(z.string().min(1).max(limits.cronCharacters)),
-    timeZone: orUnset(z.string().min(1).max(limits.labelCharacters)),
-    everyMs: orUnset(wholeNumber(limits.minEveryMs, limits.everyMs)),
-    anchor: orUnset(timestampIn),
+    cron: orUnset(z.string().min(1).max(limits.cronCharacters)).describe(
+      'Five fields, or six with the seconds first. Expressions that describe the same times give the same runs. Spool refuses a date that never occurs, such as 30 February.',
+    ),
+    timeZone: orUnset(z.string().min(1).max(limits.labelCharacters)).describe(
+      'An IANA name such as `Europe/London`. The default is UTC. Spool refuses an ambiguous abbreviation such as `BST`.',
+    ),
+    everyMs: orUnset(wholeNumber(limits.minEveryMs, limits.everyMs)).describe(
+      'A fixed interval, which ignores time zones and daylight saving time. If the schedule has several specs, it must be a whole number of seconds, and so must `anchor`.',
+    ),
+    anchor: orUnset(timestampIn).describe(
+      'The time from which `everyMs` counts, forwards and backwards. The default is midnight UTC on 1 January 1970.',
+    ),
   })
   .transform(({ cron, timeZone, everyMs, anchor }, context): ScheduleSpec => {
     const refuse = (path: string[], message: string): ScheduleSpec => {
@@ -68,11 +76,15 @@ export const scheduleSpec = z
   });
 
 /** Several specifications, whose times are joined. */
-export const scheduleSpecs = z.array(scheduleSpec).min(1).max(limits.scheduleSpecs);
+export const scheduleSpecs = z
+  .array(scheduleSpec)
+  .min(1)
+  .max(limits.scheduleSpecs)
+  .describe('The schedule is due whenever any of its specs is due.');
 
 const scheduleWindow = {
-  startAt: timestampIn.nullable().default(null),
-  endAt: timestampIn.nullable().default(null),
+  startAt: timestampIn.nullable().default(null).describe('The schedule is not due before this time.'),
+  endAt: timestampIn.nullable().default(null).describe('The schedule is not due at or after this time.'),
 };
 
 const isWindow = ({ startAt, endAt }: { startAt: number | null; endAt: number | null }): boolean =>
@@ -107,7 +119,9 @@ export const scheduleSettings = z
     task: scheduledTask,
     specs: scheduleSpecs,
     ...scheduleWindow,
-    jitterMs: wholeNumber(0, limits.jitterMs).default(0),
+    jitterMs: wholeNumber(0, limits.jitterMs)
+      .default(0)
+      .describe('Spool delays each task by a varying time of up to this duration, to spread the load.'),
     overlap: overlap.default('skip'),
     catchUp: catchUp
       .optional()
@@ -121,8 +135,7 @@ export const scheduleSettings = z
       .describe(
         'With true, the latest missed time runs however late, if no missed time lies within the window. The default is true, unless you set `catchUp` or `catchUpWindowMs`.',
       ),
-    /** Without these the schedule stays paused, or not, as it is. */
-    paused: z.boolean().optional(),
+    paused: z.boolean().optional().describe('If you leave this out, a paused schedule stays paused.'),
     note: pauseNote.nullable().optional(),
   })
   .refine(isWindow, windowIssue);
@@ -203,7 +216,9 @@ const scheduleSpecOut = z.union([
 const warnings = z
   .array(z.string())
   .optional()
-  .describe('Present if `specs` may give other times than you intended. Each warning says why.');
+  .describe(
+    'Present if `specs` may give other times than you intended. Each warning says why. For example, `*/45` means minutes 0 and 45 of each hour, and `Etc/GMT+5` is five hours behind UTC.',
+  );
 
 /** A schedule: its configuration, its next time and its latest outcomes. */
 export const schedule = z.object({
@@ -278,6 +293,8 @@ export const scheduleRoutes = {
     permission: ['admin'],
     action: 'schedule.put',
     summary: 'Create a schedule, or replace its configuration',
+    description:
+      'A changed schedule continues with its first due time after the change. A run that is due but not yet recorded, for example because of jitter, still happens if the changed schedule is also due at that time.',
     params: scheduleParams,
     query: noMembers,
     body: scheduleConfiguration,
@@ -289,6 +306,8 @@ export const scheduleRoutes = {
     permission: ['admin'],
     action: 'schedule.patch',
     summary: 'Change some settings of a schedule',
+    description:
+      'A changed schedule continues with its first due time after the change. A run that is due but not yet recorded, for example because of jitter, still happens if the changed schedule is also due at that time. A patch that sets `catchUp` or `catchUpWindowMs` turns `catchUpBeyondWindow` off, unless it sets that too.',
     params: scheduleParams,
     query: noMembers,
     body: schedulePatch,
@@ -321,6 +340,8 @@ export const scheduleRoutes = {
     permission: ['operate'],
     action: 'schedule.pause',
     summary: 'Pause a schedule',
+    description:
+      'The pause takes effect as soon as Spool has responded. Spool records no runs for the times at which the schedule is paused.',
     params: scheduleParams,
     query: noMembers,
     body: schedulePause,
