@@ -85,6 +85,18 @@ describe('A handler that returns after its signal has fired', () => {
       released,
     ],
     [
+      'gives its task back if it derives a signal from that of middleware only after the stop',
+      (_, stopped) => stopped.then(() => ({ sent: AbortSignal.any([passed]).aborted ? 12 : 100 })),
+      asItIs,
+      released,
+    ],
+    [
+      'completes if middleware has only checked the signal before the stop',
+      blind,
+      passing((signal) => signal.throwIfAborted()),
+      completed,
+    ],
+    [
       'gives its task back if middleware swallows the reason',
       partial,
       { middleware: [(_, next) => next().catch(() => null)] },

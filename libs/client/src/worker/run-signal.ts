@@ -8,6 +8,7 @@ export class RunSignal {
   readonly #controller = new AbortController();
   #isUsed = false;
   #isRead = false;
+  #hasFired = false;
 
   /** Whether any code has the signal, and so can react to a lost lease. */
   get isUsed(): boolean {
@@ -16,7 +17,7 @@ export class RunSignal {
 
   /** Whether the signal has fired, and the handler can know that. */
   get isHeeded(): boolean {
-    return this.#isRead && this.#controller.signal.aborted;
+    return this.#isRead && this.#hasFired;
   }
 
   /** Middleware that takes the signal may only pass it on, so then it counts as read once somebody looks at it. */
@@ -29,21 +30,50 @@ export class RunSignal {
   }
 
   abort(reason: Error): void {
-    this.#controller.abort(reason);
+    this.#hasFired = true;
+    this.#unwatched(() => this.#controller.abort(reason));
+  }
+
+  /** Runs a method of the signal that reads its state without telling anybody that it has fired. */
+  #unwatched(call: () => void): void {
+    const wasRead = this.#isRead;
+    call();
+    this.#isRead = wasRead;
   }
 
   #watch(signal: AbortSignal): void {
-    const inherited = (name: string): unknown => Reflect.get(AbortSignal.prototype, name, signal);
     const watch = (name: string, counts: () => boolean) =>
       Object.defineProperty(signal, name, {
         configurable: true,
-        get: () => {
+        get: (): unknown => {
           this.#isRead ||= counts();
-          return inherited(name);
+          return Reflect.get(AbortSignal.prototype, name, signal);
         },
       });
     // A listener, or the look of `AbortSignal.any`, can forward a later abort to the handler.
     for (const name of ['aborted', 'addEventListener']) watch(name, () => true);
-    for (const name of ['reason', 'throwIfAborted']) watch(name, () => inherited('aborted') === true);
+    watch('reason', () => this.#hasFired);
+    Object.defineProperty(signal, 'throwIfAborted', {
+      configurable: true,
+      value: () => {
+        this.#isRead ||= this.#hasFired;
+        this.#unwatched(() => AbortSignal.prototype.throwIfAborted.call(signal));
+      },
+    });
+    this.#watchStateOfNode(signal);
+  }
+
+  /** In Node 26, `AbortSignal.any` bypasses the getter `aborted`, and reads the field behind it. */
+  #watchStateOfNode(signal: AbortSignal): void {
+    const field = Object.getOwnPropertySymbols(signal).find(({ description }) => description === 'kAborted');
+    if (field === undefined) return;
+    let state: unknown = Reflect.get(signal, field);
+    Object.defineProperty(signal, field, {
+      get: () => {
+        this.#isRead = true;
+        return state;
+      },
+      set: (value: unknown) => (state = value),
+    });
   }
 }
