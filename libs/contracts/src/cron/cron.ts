@@ -1,6 +1,8 @@
 /**
  * The times of cron expressions. croner matches an expression against the calendar. The changes of a zone's clock are
  * applied here, because croner treats them by the spelling of an expression, and loses a time in a gap at midnight.
+ *
+ * croner stays at 11.0, because 11.2 gives other times for stored expressions with `*` in a list of days.
  */
 import { Cron, CronPattern } from 'croner';
 import type { CronSpec } from '../schedule.js';
