@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { deadFilterText, groupFilterText } from './dead-search.js';
+import { paragraphs } from './descriptions.js';
 import { headline, rootCause, sharedText } from './listed-error.js';
 import { jsonText } from './json.js';
 import { limits } from './limits.js';
@@ -264,6 +265,9 @@ export const deadTaskRoutes = {
   listDeadTasks: route('GET', '/v1/dead-tasks', {
     permission: ['read'],
     summary: 'List dead tasks, starting with the task that died last',
+    description: paragraphs(
+      'A task must match one value of `groups`, one of `queues`, and every other filter. For several values, repeat the parameter or separate them with commas. The export, the histogram and a bulk restart or deletion take the same filters.',
+    ),
     query: deadTaskQuery,
     responses: { 200: searchedPageOf(deadTask) },
   }),
@@ -276,12 +280,22 @@ export const deadTaskRoutes = {
   exportDeadTasks: route('GET', '/v1/dead-tasks/export', {
     permission: ['read'],
     summary: 'Export dead tasks with payloads and attempts, starting with the task that died first',
+    description: paragraphs(
+      'Within one thread, the tasks are in the order of their first attempts. JSON Lines has one task per line, with the same fields as in the API. CSV has one task per row, and the columns `tags`, `payload` and `history` contain JSON.',
+      'In CSV, Spool puts an apostrophe before any value that a spreadsheet would run as a formula or convert, such as `=1` or `007`. It also puts one before a formula that follows a semicolon, a tab or a line break inside a cell.',
+      'If the connection breaks, the export ends in the middle of a line and fails to parse.',
+    ),
     query: deadTaskExportQuery,
     responses: { 200: z.string() },
   }),
   listDeadTaskGroups: route('GET', '/v1/dead-tasks/groups', {
     permission: ['read'],
     summary: 'List error groups of dead tasks',
+    description: paragraphs(
+      'Spool groups the dead tasks of a queue by the root cause of their error, which is the innermost cause in the stack trace. It reads the traces of Java, Python, Node, .NET and Go. An error without a cause, or without a trace, is its own root cause. A task gets its group when it dies, and an upgrade does not change it. Two root causes belong to one group if all of these parts match:',
+      '- The name of the class. Its package and the types of its wrappers do not count.\n- The codes: an HTTP or SMTP status, an SQLSTATE, an errno or an exit code. Other numbers do not count.\n- The application’s function that threw. If a library threw, or the error has a code, the three innermost functions count. In Python, so does the text of the innermost line. Line numbers, folders, the numbers of lambdas and proxies do not count. Library frames count only if there are no others.\n- The words of the first line of the message, and quoted names of columns and properties. Of a JSON body, members such as `error` and `message` count. Ids, times, hosts, pods, paths, URLs, other quoted text and what looks like a name do not count.',
+      'An `ExceptionGroup`, `AggregateError` or `AggregateException` is grouped by its first ten root causes, whatever their order and however often each occurs. A suppressed Java exception is no cause, and neither is the cancellation behind a timeout. In Python, a caught exception is a cause only if the `except` block raised another in its place.',
+    ),
     query: deadTaskGroupQuery,
     responses: { 200: pageOf(deadTaskGroup) },
   }),
@@ -296,6 +310,9 @@ export const deadTaskRoutes = {
     permission: ['operate'],
     action: 'dead-task-group.update',
     summary: 'Resolve or reopen an error group',
+    description: paragraphs(
+      'For a key without the scope `read`, the response has an empty `message`, and no `rootCause`, `headline` or `sharedText`.',
+    ),
     params: groupParams,
     query: noMembers,
     body: deadTaskGroupPatch,
@@ -305,6 +322,12 @@ export const deadTaskRoutes = {
     permission: ['operate'],
     action: 'dead-task.restart',
     summary: 'Restart dead tasks; each becomes a new task with a new id',
+    description: paragraphs(
+      'A `scheduledAt` in the past counts as now. A restart does not renew the `dedupKey` of the dead task. A FORWARDED task cannot be restarted.',
+      'With a different `payload`, the new task gets a new `idempotencyKey`, and shows the `edit`. White space and the order of keys do not count as a difference, and `19.90` equals `19.9`. A number that needs `Spool-Numbers: exact` is compared character by character.',
+      'This call and the deletion of dead tasks act at once, even on a task that a bulk operation has selected. That operation then reports the task as `failed`.',
+      'The tasks of one thread are enqueued in the order in which they first ran. A task that was restarted and died again counts by the first attempt of the original task, for as long as Spool keeps the RESTARTED record of that task. A task that never ran, for example because it expired, goes ahead of every dead task of its thread with a larger id.',
+    ),
     query: noMembers,
     body: restartRequest,
     bodyBytes: limits.taskBodyBytes,

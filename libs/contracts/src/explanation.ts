@@ -105,7 +105,7 @@ export const cause = z.object({
     .literal(true)
     .optional()
     .describe(
-      'Present if the task is a suspect that waits for other suspects to end, and not for a limit of its queue.',
+      'Present if the task is a suspect that waits for other suspects to end, and not for a limit of its queue. Spool looks at the first 1,000 ready tasks of the queue. While some of its workers hold suspects, it assumes that one of those workers dequeues next.',
     ),
   limit: z.int().optional().describe('How many tasks may run at once.'),
   holders: z

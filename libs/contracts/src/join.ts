@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { paragraphs } from './descriptions.js';
 import { pageOf, paging } from './paging.js';
 import { noMembers, route } from './route.js';
 import { joinId, queueName, taskId } from './scalars.js';
@@ -71,6 +72,9 @@ export const joinRoutes = {
   getJoin: route('GET', '/v1/joins/:id', {
     permission: ['read'],
     summary: 'Get a join with its task counts',
+    description: paragraphs(
+      'Spool keeps a closed join for as long as the queue of its batch keeps completed tasks. The results of its tasks follow the retention of their own queues.',
+    ),
     params: joinParams,
     query: noMembers,
     responses: { 200: join },

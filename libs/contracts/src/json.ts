@@ -108,7 +108,8 @@ export const isTooLarge = (issue: z.core.$ZodIssue): boolean =>
 
 /**
  * Any JSON value, as its compact text. Refuses an absent value, a text over `maxBytes` bytes of UTF-8, more than 100
- * levels, and a number that JSON consumers would change (docs/specification/rest.md).
+ * levels, and a number that JSON consumers would change (docs/reference/rest.md). Keeps the key `__proto__`, an
+ * unpaired surrogate and `\u0000`.
  */
 export const jsonText = (maxBytes: number, name: string) =>
   z

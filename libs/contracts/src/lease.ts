@@ -241,7 +241,14 @@ export const releaseOne = z.strictObject(releaseFields);
 const ok = { id: taskId, status: z.literal('ok') };
 /** The thread's new head after the whole batch. */
 const promoted = {
-  promoted: taskId.optional().describe('The id of the task that is next in the thread after this call.'),
+  promoted: taskId
+    .optional()
+    .describe(
+      paragraphs(
+        'The id of the task that is next in the thread after this call.',
+        'All items of one thread in a batch report the same task. It can be a follow-up, can be in another queue, and may not be due yet. It is never a task that the call has settled. The field is missing if a task of the thread is still IN_PROGRESS, or if you cannot access the queue of the next task.',
+      ),
+    ),
 };
 
 const extended = {
@@ -275,7 +282,7 @@ export const completeResult = z.object({
     .array(taskId)
     .optional()
     .describe(
-      'The ids of the follow-ups, in the order of the request. For a duplicate, this is the id of the earlier task with the same `dedupKey`.',
+      'The ids of the follow-ups, in the order of the request. For a duplicate, this is the id of the earlier task with the same `dedupKey`. A response with `already_settled` lacks the ids, but you can read them from the completed task.',
     ),
 });
 export type CompleteResult = z.infer<typeof completeResult>;
@@ -409,6 +416,12 @@ export const leaseRoutes = {
     permission: ['work'],
     action: 'task.dequeue',
     summary: 'Dequeue tasks, and optionally wait until a task is ready',
+    description: paragraphs(
+      'A dequeue with `types` skips all other tasks, which keep their places and use no attempt. If it skips the head of a thread, it cannot get the later tasks of that thread either. If thousands of limit keys have a more urgent backlog of another type, such a dequeue is slow, so give that type its own queue.',
+      'If Spool notices before its response that you have disconnected, the tasks return to the queue and use no attempt. If you disconnect later, the tasks stay leased.',
+      'A change of the queue’s settings also applies to dequeues that are waiting, on every replica. If the queue is deleted, they end with `queue_not_found`. But if a new queue gets the same name before the replica notices the deletion, they get the tasks of the new queue.',
+      'With the header `Spool-Keepalive-Timeout: queue`, a dequeue or an exchange uses the queue’s timeout whatever the body says.',
+    ),
     params: queueParams,
     query: noMembers,
     body: dequeueRequest,
@@ -421,6 +434,9 @@ export const leaseRoutes = {
     description: paragraphs(
       'An exchange can complete and fail tasks of any queue, not only of the queue in its path. An exchange does not wait for new tasks if it completes or fails a task, or lists a task as `running`.',
       'You need the list `running`, and the `lookahead` of the dequeue, only to speed up busy threads.',
+      'Spool settles first, so the call can dequeue the next task of the same thread. If a task id occurs twice, here or in a batch, Spool applies the first item, and checks the second against the task’s new state.',
+      'With lookahead, the items with one lease token are a report (rule A3). A report in the wrong order changes nothing, and its items get `conflict`. If the `running` task has left the thread or the queue, that item gets the code of an outdated token, and the other items get `conflict`. You keep the lease, so that no other task of the thread starts. When the handler has returned, send the report again without that task.',
+      'A reserved task that you list as `running` gets `attempt` 1, and its history shows the time of the report as its start.',
     ),
     params: queueParams,
     query: noMembers,
@@ -434,6 +450,7 @@ export const leaseRoutes = {
     summary: 'Cancel dequeues by their `Spool-Dequeue-Id`, and release their tasks',
     description: paragraphs(
       'Use this call when the response to a dequeue or an exchange is lost. Spool releases the tasks of that call without using up an attempt. Cancelling an exchange does not undo the completions and failures that the exchange reported.',
+      'Any replica takes the call. Spool does not release a task whose worker has already sent a keepalive. If the dequeue gets a lease within a minute after the cancel, Spool releases that lease too, as long as the replica that received the cancel is still running.',
     ),
     params: queueParams,
     query: noMembers,
@@ -444,6 +461,9 @@ export const leaseRoutes = {
     permission: ['work'],
     action: 'task.keepalive',
     summary: 'Extend several leases',
+    description: paragraphs(
+      'A lease that another transaction has locked does not delay the other leases. If it stays locked, its item gets `unavailable` after one second. A call whose leases are all locked gets 503 after six seconds. A keepalive for a reserved task gets `conflict`.',
+    ),
     query: noMembers,
     body: keepaliveBatch,
     bodyBytes: limits.requestBodyBytes,
@@ -501,6 +521,10 @@ export const leaseRoutes = {
     permission: ['work'],
     action: 'task.complete',
     summary: 'Complete one task',
+    description: paragraphs(
+      'If you repeat a completion or a failure, you get `already_settled`, even if the task has run again since. Spool recognizes the token for as long as it keeps the ended task, or the failed attempt in the task’s history. After that, you get `task_not_found`. The token of a lapsed lease gets `lease_lost`, even if the task died of the lapse.',
+      'If Spool refuses a follow-up, you keep the lease. Complete the task again with corrected follow-ups, or fail it.',
+    ),
     params: taskParams,
     query: noMembers,
     body: completeOne,
@@ -511,6 +535,10 @@ export const leaseRoutes = {
     permission: ['work'],
     action: 'task.fail',
     summary: 'Report that one attempt has failed',
+    description: paragraphs(
+      'Spool never rejects a failure because of the text of its error. It removes control characters other than tabs and line breaks, replaces unpaired surrogates, and truncates long texts.',
+      'In a stack trace that is too long, `[... part of the stack trace is left out ...]` marks each cut. Spool keeps the start of each cause’s message and your application’s innermost frames, root cause first. If these all fit, the error group stays the same.',
+    ),
     params: taskParams,
     query: noMembers,
     body: failOne,
@@ -556,6 +584,7 @@ export const leaseRoutes = {
       'From the response on, workers get no task of that queue with the `limitKey` of this task. You keep the lease, so release the task afterwards.',
       'The call never shortens a pause. A pause that it extends keeps its author and its reason.',
       `Spool responds with \`conflict\` if the task has no \`limitKey\`, or if the queue already has ${limits.overridesOfWorkers} overrides for other keys.`,
+      'The lease must not have expired, although other calls still accept such a lease for a moment. Spool stores nothing for an extension of less than a second, or less than a tenth of the requested duration.',
     ),
     params: taskParams,
     query: noMembers,

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { headlineSample } from './dead-task.js';
-import { describedEnum } from './descriptions.js';
+import { describedEnum, paragraphs } from './descriptions.js';
 import { limits } from './limits.js';
 import { operationAction, operationTask, previewedGroup } from './operation.js';
 import { pageOf } from './paging.js';
@@ -39,11 +39,13 @@ export const previewedThread = z.object({
   inProgress: taskId.nullable(),
   ahead: count,
   behind: count,
-  ranPast: count,
+  ranPast: count.describe(
+    'How many later tasks have completed since the first failure of a selected task, which may lie before a restart. A task is later if it first ran after the dead task, or has not run yet. Spool looks at the first ten selected tasks of the thread.',
+  ),
   laterAhead: count
     .optional()
     .describe(
-      'How many later tasks are waiting or running, and would run before a restarted task. Absent if there are none.',
+      'How many later tasks would run before a restarted task, because they are running or due, or their retry blocks the thread. No task is ahead of a task that holds its thread. Absent if there are none.',
     ),
 });
 export type PreviewedThread = z.infer<typeof previewedThread>;
@@ -70,7 +72,10 @@ export const operationPreview = z.object({
   mayReturn: count
     .optional()
     .describe(
-      'How many of the eligible tasks do not match at this moment, because they are running or between two attempts. The operation changes only those that match when you create it.',
+      paragraphs(
+        'How many of the eligible tasks do not match at this moment, because they are running or between two attempts. The operation changes only those that match when you create it.',
+        'These are the running tasks that match the rest of the filter. For `retry-now`, and for a filter by `phase`, they are also the failed tasks that are due within 60 seconds. They count in `total`, `eligible`, `queues` and `withoutThread`. The other fields describe only the tasks that match now.',
+      ),
     ),
   notEligible: z.array(ineligibility),
   pendingIn: pendingOperations.describe('Up to ten of the operations behind `in_another_operation`.'),

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { deadTaskFilter } from './dead-task.js';
-import { describedEnum } from './descriptions.js';
+import { describedEnum, paragraphs } from './descriptions.js';
 import { headline, rootCause, sharedText } from './listed-error.js';
 import { limits } from './limits.js';
 import { overrideTerms } from './override.js';
@@ -210,11 +210,19 @@ export const operationRequest = z
     filter: operationFilter,
     ...parameters.shape,
     ratePerSecond: wholeNumber(1, limits.operationRatePerSecond).optional(),
-    canary: wholeNumber(1, limits.operationCanary).optional(),
+    canary: wholeNumber(1, limits.operationCanary)
+      .optional()
+      .describe(
+        'A `restart` or `retry` tries this many tasks first, and pauses if one dies. It tries tasks of a paused queue or limit key last, and no later task of their threads overtakes them. A canary task that is cancelled or deleted is replaced by another, also with `canaryPerGroup`.',
+      ),
     canaryPerGroup: wholeNumber(1, limits.operationCanary)
       .optional()
       .describe(
-        'A `restart` tries this many tasks of each error group, and restarts the rest of a group when they have completed. One death stops its group, while the others go on.',
+        paragraphs(
+          'A `restart` tries this many tasks of each error group, and restarts the rest of a group when they have completed. One death stops its group, while the others go on.',
+          'A group that runs out of tasks passes if one has completed and none has died. A death stops its group whatever the new error is, and also if the queue forwards or discards the task. A death after the group has passed stops nothing. The operation pauses when it can restart no task and every canary task has ended.',
+          'A task in a thread that is held for another reason is tried only when the operation has nothing else to restart or to wait for. The same holds for a paused task, while its group has tasks that are not paused. A task counts as paused if its queue or limit key is, or if its restart would wait behind a first task of its thread that is.',
+        ),
       ),
     first: wholeNumber(1, limits.pickedTasks)
       .optional()
@@ -325,7 +333,9 @@ export const operation = z.object({
     ),
   sideEffects: sideEffects
     .optional()
-    .describe('What the operation does to expiries, joins and holds, as counted at its creation.'),
+    .describe(
+      'What the operation does to expiries, joins and holds, as counted at its creation. If somebody else created the operation, a key with limited queues sees no joins, follow-ups or schedules.',
+    ),
   pendingIn: pendingOperations.describe(
     'The operations whose tasks this operation left out at its creation.',
   ),
@@ -446,7 +456,10 @@ export const previewedGroup = z.object({
 });
 export type PreviewedGroup = z.infer<typeof previewedGroup>;
 
-/** The dead tasks that are like those of a restart, but are not among them. */
+/**
+ * The dead tasks that are like those of a restart, but are not among them. The command line never restarts them unasked.
+ * After a restart by `ids` or `q`, Spool says that no similar task is left only if `allDead` is 0.
+ */
 export const otherDeadTasks = z.object({
   matchedBy: describedEnum(
     'Which dead tasks count, besides those that hold a thread of the first 10,000 tasks of the restart.',
@@ -461,7 +474,9 @@ export const otherDeadTasks = z.object({
   inOperations: count.describe('Further such tasks, which an unfinished operation has selected.'),
   heldInOperations: count.describe('How many threads those further tasks hold.'),
   pendingIn: pendingOperations.describe('The operation that has selected the first of those further tasks.'),
-  isLowerBound: z.boolean().describe('True if there were too many tasks to check them all.'),
+  isLowerBound: z
+    .boolean()
+    .describe('True if there were too many tasks to check them all. Each check stops at 2,000 rows.'),
   ids: z.array(taskId).describe('The ids of up to 1,000 of the tasks.'),
   oldestDiedAt: timestampOut.nullable(),
   groups: z.array(previewedGroup),
@@ -563,7 +578,7 @@ export const currentOutcome = describedEnum(
     cancelled: 'The task is cancelled.',
     deleted: 'The task was deleted before it completed.',
     unrecorded: 'Spool no longer has the task, nor a record of its end. It may have completed.',
-    unchecked: 'The task was restarted too often for Spool to follow it.',
+    unchecked: 'The task was restarted more than 25 further times, which Spool does not follow.',
   },
 );
 export type CurrentOutcome = z.infer<typeof currentOutcome>;

@@ -96,6 +96,7 @@ export const overrideRoutes = {
     description: paragraphs(
       'From the response on, workers get no task with this `limitKey`, including tasks that are enqueued later. Running tasks go on.',
       'If the key already has a pause that ends later, that pause stays, unless you send `shorten: true`.',
+      'The key’s tasks still expire. A task that you move to another queue is subject to the overrides of that queue. An override does not change the `version` of its queue.',
     ),
     body: keyPauseRequest,
   }),
@@ -113,7 +114,7 @@ export const overrideRoutes = {
     summary: 'Give one limit key of a queue its own limits',
     description: paragraphs(
       'The request replaces the own limits that the key had. Where it leaves out `maxInProgress` or `rate`, that limit of `perKey` applies. The limits of the whole queue always apply.',
-      'Limits that allow more than `perKey` need the permission `admin`.',
+      'Limits that allow more than `perKey` need the permission `admin`. A rate allows more if it is faster in the long run, or lets more tasks start within one `perMs` of `perKey`. The own limits stay as they are when you change `perKey`.',
     ),
     body: keyLimitsRequest,
   }),

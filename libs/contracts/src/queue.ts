@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { paragraphs } from './descriptions.js';
 import { limits } from './limits.js';
 import { pageOf } from './paging.js';
 import { queuePush, queuePushRequest } from './push.js';
@@ -400,6 +401,13 @@ export const queueRoutes = {
     permission: ['admin'],
     action: 'queue.put',
     summary: 'Create a queue, or replace its configuration',
+    description: paragraphs(
+      'A paused queue stays paused, and the overrides of its limit keys stay, also after a `PATCH`.',
+      'Spool refuses a `deadLetter` that forwards to the same queue, to a missing queue, or in a cycle. A task is forwarded in the same transaction as its death. If somebody removes the target queue directly in the database, dead tasks stay in their own dead letter queue.',
+      'Changing the settings does not open or close a breaker. If you remove a breaker and add it again, it starts closed.',
+      'After a change of `threadScope`, the holds on the queue’s own threads end, and a dead task that you restart joins a thread by the new scope. A filter by thread id and the history of a thread still find the tasks that ended before the change.',
+      'A change of `inheritPriority` applies only to heads that become eligible afterwards. If a change of `onDeath` or `onExpiry` means that an expired task no longer has to wait for its turn, the task dies or is cancelled within a minute.',
+    ),
     params: queueParams,
     query: noMembers,
     body: queueConfiguration.prefault({}),
@@ -441,6 +449,10 @@ export const queueRoutes = {
   getQueue: route('GET', '/v1/queues/:queue', {
     permission: ['read'],
     summary: 'Get a queue with its task counts, and the task types that no worker asks for',
+    description: paragraphs(
+      'The `counts` are at most 5 seconds old, and `countedAt` says when Spool counted. The tasks of a paused queue are counted as `ready`, `waiting` and so on, as if the queue were not paused.',
+      '`limitUsage` shows the use of the limits, and the limit keys with the most running tasks.',
+    ),
     params: queueParams,
     query: noMembers,
     isVersioned: true,
@@ -449,6 +461,9 @@ export const queueRoutes = {
   getQueueBacklog: route('GET', '/v1/queues/:queue/backlog', {
     permission: ['read'],
     summary: 'Get the limit keys with the most enqueued tasks',
+    description: paragraphs(
+      'Above 5,000 tasks, the counts are an estimate, up to 10 seconds old. A key’s share is then accurate to about two percentage points. The estimate covers about a million tasks at most, so in a larger queue it can miss a key.',
+    ),
     params: queueParams,
     query: noMembers,
     responses: { 200: queueBacklog },
@@ -493,6 +508,10 @@ export const queueRoutes = {
     permission: ['admin'],
     action: 'queue.delete',
     summary: 'Delete an empty queue',
+    description: paragraphs(
+      'You can delete a queue only if it has no live or dead tasks, no other queue forwards dead tasks to it, and no schedule enqueues into it. No open join may have its batch or its final task in the queue.',
+      'Spool also deletes the queue’s completed and cancelled tasks, its overrides, and the holds on its own threads. In the background, it removes the errors of its tasks from the places that quote them.',
+    ),
     params: queueParams,
     query: noMembers,
     responses: { 204: null },

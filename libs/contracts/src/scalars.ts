@@ -113,7 +113,7 @@ export const tag = z
   .refine(follows(plainText), `A tag ${plainText.requirement}.`)
   .meta({ description: 'A tag: any text of 1 to 100 bytes.', examples: ['order:4711'] });
 
-/** The tags of a task, in order. A repeated tag is kept once. */
+/** The tags of a task, in order, compared byte by byte. A repeated tag is kept once. */
 export const tags = z
   .array(tag)
   .max(limits.tags, {

@@ -347,7 +347,7 @@ export const searchRoutes = {
     permission: ['read'],
     summary: 'Search tasks by words and filters, newest first',
     description: paragraphs(
-      'Finds the tasks that match every part of the query `q`. For example, `state:dead error:"no answer" order-47` finds dead tasks that failed with "no answer" and that mention `order-47`. The section "Search" of docs/specification/rest.md lists the parts of a query.',
+      'Finds the tasks that match every part of the query `q`. For example, `state:dead error:"no answer" order-47` finds dead tasks that failed with "no answer" and that mention `order-47`. The section "Search" of docs/reference/rest.md lists the parts of a query.',
     ),
     query: searchQuery,
     responses: { 200: searchedPageOf(foundTask) },

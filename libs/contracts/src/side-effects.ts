@@ -44,7 +44,7 @@ export const sideEffects = z.object({
     .object({ count, sample: z.array(taskId) })
     .optional()
     .describe(
-      'For `erase`: the follow-ups of erased tasks that do not match, and so stay. `sample` has up to ten ids.',
+      'For `erase`: the follow-ups of erased tasks that do not match, and so stay. `sample` has up to ten ids. Spool counts the direct follow-ups of up to 1,000 selected tasks.',
     ),
   remainingSchedules: z
     .object({ count, sample: z.array(z.string()) })

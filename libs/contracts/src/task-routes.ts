@@ -34,6 +34,7 @@ export const taskRoutes = {
     summary: 'Enqueue a task',
     description: paragraphs(
       'Spool responds with 201 after it has committed a new task. If the `dedupKey` matches an earlier task, Spool responds with 200 and returns that task.',
+      'The response to a duplicate has the id of the first task, even if that task is gone. Spool compares a repeated task with the values with which the first task was enqueued, and compares payloads as compact JSON. If the dedup window is 0, an enqueue with `replace` or `debounce` gets `conflict`.',
     ),
     params: queueParams,
     query: noMembers,
@@ -47,6 +48,10 @@ export const taskRoutes = {
     permission: ['enqueue'],
     action: 'task.enqueue',
     summary: 'Enqueue a batch of tasks; Spool stores either all of them or none',
+    description: paragraphs(
+      'If a task is invalid, the error gives its index. Two tasks with the same `dedupKey` in one batch are deduplicated like two separate enqueues. Of several such tasks with the `dedupMode` `replace` or `debounce`, Spool uses only the last.',
+      'With `join`, Spool checks now that your key may use the queue and the thread of the final task. It does not check again when the join closes. Send an `Idempotency-Key`, so that a repeated request does not create a second join.',
+    ),
     params: queueParams,
     query: noMembers,
     body: newTaskBatch,
@@ -58,6 +63,7 @@ export const taskRoutes = {
   listTasks: route('GET', '/v1/tasks', {
     permission: ['read'],
     summary: 'List tasks, newest first',
+    description: paragraphs('`state=CANCELLED&expired=false` lists only the tasks that somebody cancelled.'),
     query: taskQuery,
     responses: { 200: searchedPageOf(taskSummary) },
   }),
@@ -90,6 +96,9 @@ export const taskRoutes = {
   getTaskChain: route('GET', '/v1/tasks/:id/chain', {
     permission: ['read'],
     summary: 'Get the tasks before and after a task, across follow-ups, restarts and forwards',
+    description: paragraphs(
+      'The chain ends at a task that Spool no longer stores. The final task of a join starts a chain of its own.',
+    ),
     params: taskParams,
     query: noMembers,
     responses: { 200: taskChain },
@@ -98,6 +107,9 @@ export const taskRoutes = {
     permission: ['operate', 'enqueue'],
     action: 'task.reschedule',
     summary: 'Change the time or the priority of an ENQUEUED task',
+    description: paragraphs(
+      'A new priority leaves `scheduledAt` as it is. For a key without the scope `read`, the response has the payload `"[redacted]"`, and no `error` or `deadLetter`.',
+    ),
     params: taskParams,
     query: noMembers,
     body: rescheduleRequest,
@@ -109,6 +121,9 @@ export const taskRoutes = {
     summary: 'Delete a task in any state',
     description: paragraphs(
       'Deleting a running task ends its lease, but does not stop code that is already running. The worker normally finds out at its next keepalive.',
+      'Spool also removes the task’s errors from the places that quote them:',
+      '- The entry in the recent errors and push responses is dropped at once, or 10 seconds later if a replica was just writing it.\n- Within about a second, an error group quotes its newest remaining dead task, if there is any. It keeps its status, note and hourly counts.\n- Within about 5 seconds, problems no longer quote the task.\n- An alert whose delivery has failed loses all errors of the task’s queue before its next attempt, and is still sent.\n- Within about 10 seconds, a hold that the task’s death caused loses the error type in its reason. The hold stays.',
+      'A restart deletes none of this, so an error group can quote a restarted task until you delete that task or its retention ends.',
     ),
     params: taskParams,
     query: noMembers,

@@ -52,6 +52,7 @@ export type EndedJoin = z.infer<typeof endedJoin>;
 
 /** What every response with a task shows of its attributes, to workers too. */
 export const shownAttributes = {
+  // A task that no restart or forward has created has the key `task_<id>_<enqueuedAt in milliseconds since 1970>`.
   idempotencyKey: z
     .string()
     .optional()
@@ -67,22 +68,27 @@ export const shownAttributes = {
     .describe(
       'The key under which the task takes turns with other keys, and counts towards the `limits.perKey` of its queue.',
     ),
-  tags: z.array(z.string()).optional().describe('The tags that the producer gave the task.'),
+  tags: z
+    .array(z.string())
+    .optional()
+    .describe(
+      'The tags that the producer gave the task. They do not affect how it runs. Like `priority` and `limitKey`, they stay through retries, restarts and forwards.',
+    ),
   schedule: scheduledBy
     .optional()
     .describe(
-      'Present if a schedule enqueued the task. It has the `name` of the schedule, and the time `dueAt` at which the schedule was due.',
+      'Present if a schedule enqueued the task. It has the `name` of the schedule, and the time `dueAt` at which the schedule was due. It stays through retries and restarts.',
     ),
   followsFrom: taskId
     .optional()
     .describe(
-      'Present if the task is a follow-up. It is the id of the task whose completion enqueued this task.',
+      'Present if the task is a follow-up. It is the id of the task whose completion enqueued this task. A restart keeps it, but a forwarded copy does not.',
     ),
   joinId: joinId.optional().describe('The id of the join that the task belongs to.'),
   join: endedJoin
     .optional()
     .describe(
-      'Present if the task is the final task of a join. It has the `id` and `name` of the join, and `counts` of how the tasks of the join ended.',
+      'Present if the task is the final task of a join. It has the `id` and `name` of the join, and `counts` of how the tasks of the join ended. It stays through restarts and forwards.',
     ),
   expiresAt: timestampOut
     .optional()
@@ -137,7 +143,7 @@ export const taskSummary = z.object({
     .int()
     .optional()
     .describe(
-      'How many attempts the breaker of the queue has added to `maxAttempts`, to make up for failures during an outage.',
+      'How many attempts the breaker of the queue has added to `maxAttempts`, to make up for failures during an outage. Refunds stop at a `maxAttempts` of 1,000, and a restarted task has the original `maxAttempts`.',
     ),
   ...shownAttributes,
   ...taskTimes,
@@ -278,7 +284,7 @@ export const taskDetail = z.object({
   edit: payloadEdit
     .optional()
     .describe(
-      'Present if the restart that created this task changed the payload. It has the time `at`, the `actor` and the `reason` of the restart, and `hasHiddenChange`, which is true if a redacted value changed.',
+      'Present if the restart that created this task changed the payload. It has the time `at`, the `actor` and the `reason` of the restart, and `hasHiddenChange`, which is true if a redacted value changed. An API key sees the name of the actor only if it may read the audit log. The `edit` lasts as long as the audit entry of the restart, and does not pass to a later restart or forward.',
     ),
   followUpIds: z
     .array(taskId)

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { paragraphs } from './descriptions.js';
 import { cause } from './explanation.js';
 import { headline, rootCause } from './listed-error.js';
 import { limits } from './limits.js';
@@ -62,7 +63,7 @@ export const threadStrip = z.object({
     .enum(['paused', 'open-breaker', 'no-workers', 'no-worker-for-type'])
     .optional()
     .describe(
-      'What is known to keep the due task at the front from starting, also before the thread is stuck.',
+      'What is known to keep the due task at the front from starting, also before the thread is stuck. A pause or an open breaker is named as soon as the task is due, and a missing worker 30 seconds later.',
     ),
   override: overrideTerms
     .optional()
@@ -141,12 +142,19 @@ export const threadStripRoutes = {
   listThreadStrips: route('GET', '/v1/thread-strips', {
     permission: ['read'],
     summary: 'List threads with their recent and waiting tasks, stuck threads first',
+    description: paragraphs(
+      'A strip is the summary of one thread. It leaves out cancelled and restarted tasks. For a queue that your key does not cover, it has `{"hidden": true}` for each live task, and none of the ended tasks.',
+      'Stuck threads come first: those that a death holds, those stuck for another reason, those that are paused, and those that somebody held. Each group starts with the thread that has been stuck longest. The count `running` and `show=running` include stuck threads whose task runs.',
+      'Every held thread is listed. The others come from the problems and from a sample of all queues: 2,000 leases, 500 ready and 500 parked tasks. With `queue`, 1,000 waiting tasks add the threads that are stuck in other queues. `prefix` adds the first 200 matching threads. The sample can be a few seconds old, so a thread can be on two pages, and a page can be shorter than its limit.',
+      'If the problems take over 300 ms to read, Spool uses those of the last minute. If it has read none, the list has `isAtLeast`, and a ready task has the reason `ready`.',
+    ),
     query: threadStripQuery,
     responses: { 200: threadStripPage },
   }),
   getThreadStrip: route('GET', '/v1/thread-strip', {
     permission: ['read'],
     summary: 'Get the ended and waiting tasks of a thread, and why it is stuck',
+    description: paragraphs('Unlike a strip in a list, this strip has ended tasks of any age.'),
     query: oneStripQuery,
     responses: { 200: oneStrip },
   }),

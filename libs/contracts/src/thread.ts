@@ -261,6 +261,9 @@ export const threadHoldRoutes = {
   listThreadHolds: route('GET', '/v1/thread-holds', {
     permission: ['read'],
     summary: 'List the threads that are on hold, oldest hold first',
+    description: paragraphs(
+      'A hold that a dead task caused is listed under that task’s queue. Any other hold is listed under the queue of the thread’s first task.',
+    ),
     query: heldThreadQuery,
     responses: { 200: heldThreadPage },
   }),
@@ -268,6 +271,10 @@ export const threadHoldRoutes = {
     ...operates,
     action: 'thread.hold',
     summary: 'Put a thread on hold, so that none of its tasks starts',
+    description: paragraphs(
+      'You can hold a thread before its first task is enqueued, and the hold remains after the last task has left. A hold alone does not make the thread exist. A new hold replaces an earlier hold, unless a death caused that one.',
+      'If your key is limited to some queues, the thread must have a task in one of them. You can change a hold only if it is listed under one of your queues.',
+    ),
     params: threadParams,
     body: holdRequest,
   }),
@@ -296,6 +303,10 @@ export const threadHoldRoutes = {
     ...operates,
     action: 'thread.resolve',
     summary: 'Retry, skip or delete the dead task that put a thread on hold',
+    description: paragraphs(
+      'After `retry`, the new task is due at once. It keeps the `scheduledAt` of the dead task, or gets the current time if that is in the future. To name a future time, restart the dead task instead.',
+      'With `deadTaskId`, the call gets `conflict` unless that task holds the thread, also if your first call has already succeeded.',
+    ),
     params: threadParams,
     body: resolveRequest,
   }),

@@ -1,4 +1,8 @@
-/** When the breaker of a queue opens, and how it closes. */
+/**
+ * When the breaker of a queue opens, and how it closes. Attempts that end in one transaction are all counted before the
+ * breaker decides. An error of a type outside `errorTypes` counts as an attempt but not as a failure. It is not
+ * refunded, and does not close the breaker. A failure that is not retryable counts too, and its task still dies (R6).
+ */
 export interface BreakerPolicy {
   readonly minAttempts: number;
   readonly failureRatio: number;
@@ -27,6 +31,7 @@ interface ClosedBreaker {
 /**
  * Limit keys take turns as probes, in rounds. An ordinary probe, which rotates by priority and by task, begins a round.
  * Up to three turns follow, each for a key that the round has not had. Then comes another ordinary probe, and so on.
+ * A round remembers 100 keys.
  */
 interface ProbeRound {
   /** The limit keys that have had a probe in this round. The empty text stands for the tasks without a key. */
@@ -124,7 +129,10 @@ export const chooseProbe = <Task extends { readonly id: string }>(
 
 /**
  * Whether a task may take the turn of its key (B2). Otherwise the only task of a small key would be a probe in every
- * round, and an outage would use up its attempts or leave it with the longest backoff.
+ * round, and an outage would use up its attempts or leave it with the longest backoff. So a task that has failed takes
+ * the turn only if it was none of the last 100 probes, and never with its last attempt. While the other keys have only
+ * such tasks, a customer who keeps pausing can keep the breaker open, because a probe that pauses still uses its
+ * `probeEveryMs`.
  */
 export const mayTakeTurn = (
   breaker: OpenBreaker,

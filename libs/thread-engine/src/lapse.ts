@@ -84,7 +84,10 @@ export const roomBeside = (held: readonly Waiting[]): SuspectRoom => {
   return held.some(isSuspect) ? 'shared' : 'any';
 };
 
-/** Returns the suspects that a dequeue must skip, given its worker's `room`. `suspects` must be in queue order. */
+/**
+ * Returns the suspects that a dequeue must skip, given its worker's `room`. `suspects` must be in queue order. A worker
+ * that waits behind such suspects can get a new task from another replica a few tenths of a second late.
+ */
 export const waitingSuspects = <Task extends Waiting>(
   suspects: readonly Task[],
   room: SuspectRoom,

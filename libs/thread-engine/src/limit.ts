@@ -76,7 +76,8 @@ interface BucketShape {
  *
  * A full bucket gains no tokens, so a bucket of one token would lose throughput whenever a claim comes late. A fast
  * rate therefore gets a larger bucket. A slow rate gets a credit, which is a fraction of a token and never lets two
- * tasks start at once. The refill is reduced as far as needed to keep the sum within the limit.
+ * tasks start at once. The refill is reduced as far as needed to keep the sum within the limit, which costs a
+ * rate without a `burst` up to 3.5% of its speed.
  */
 const bucketShapeOf = (rate: Rate): BucketShape => {
   const { tasks, perMs, burst } = rate;

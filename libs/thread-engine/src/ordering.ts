@@ -62,7 +62,8 @@ export type Ordering = 'scheduled' | 'fair';
 
 /**
  * Returns the time that orders a newly eligible task in its queue, normally its `scheduledAt`. A fair queue never uses
- * a time in the past, so a thread with a backlog goes to the back of the queue after each task.
+ * a time in the past, so a thread with a backlog goes to the back of the queue after each task. A head that is
+ * rescheduled to the time that it already has keeps its position.
  */
 export const decideEligibleAtMs = (ordering: Ordering, scheduledAtMs: number, nowMs: number): number =>
   ordering === 'fair' ? Math.max(scheduledAtMs, nowMs) : scheduledAtMs;

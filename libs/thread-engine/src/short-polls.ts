@@ -3,6 +3,9 @@
  *
  * Such a worker is absent when its room becomes free, so the room stays unused until the worker's next poll. It
  * therefore gets a note only if it polls often, and after a long gap it gets no new note for a while.
+ *
+ * Workers with a `waitMs` of at most 150 join the line when a replica refuses their types twice within a second, and
+ * leave it a second after the last refusal.
  */
 import { briefNoteMs, maxNotes } from './turns.js';
 

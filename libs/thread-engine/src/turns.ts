@@ -6,6 +6,16 @@
  * note. A claim for other types then yields: it leaves the limit's last slot or token to the first note in line. The
  * workers that were served get a turn, in which they do not yield to equally urgent tasks, and then join the line again.
  *
+ * A type without a worker, or with only busy workers, costs the others nothing. Neither does a paused key, a key that
+ * another limit blocks, or a suspect that the worker has just been refused (R33). Other types can start tasks until the
+ * waiting worker's replica next polls, which can take a second longer behind a large backlog of a paused or full key.
+ * Room that is left free stays unused until that poll, but for at most a second, so a rate without a `burst` loses the
+ * tokens of that time. Room is kept for up to 20 limit keys per set of types and 200 per queue, and a replica looks at
+ * up to 1,000 keys with ready tasks.
+ *
+ * An exchange of the libraries gets no task when it yields, and the library goes on with a long poll. Any other exchange
+ * waits up to 150 ms, and gets its task unless another worker has taken the room.
+ *
  * `types` is always a digest of the task types that some callers take, or {@link everyTypeDigest}.
  */
 import { wholeQueue } from './limit.js';
