@@ -131,7 +131,7 @@ const responseTable = (schema, isOpened) =>
 
 const guides = {
   '[retries](../guides/retries-and-dead-tasks.md)': ['maxAttempts', 'backoff', 'deadLetter'],
-  '[disk space](../running/production-checklist.md#disk-space)': ['retention'],
+  '[disk space](../performance.md#disk-space)': ['retention'],
   '[leases](../concepts.md#leases)': ['keepaliveTimeoutMs'],
   '[timeouts](../guides/stopping-tasks.md#set-a-timeout-for-tasks-that-run-too-long)': ['maxRunMs'],
   '[deduplication](../guides/deduplication.md)': ['dedupWindowMs'],

@@ -86,10 +86,9 @@ describe('The commands of the guide on alerts', () => {
 });
 
 describe('The commands of the guide on hot threads', () => {
-  it('turn lookahead on, and get the responses that the guarantees show', async () => {
-    const [turnOn = ''] = blocksOf('hot-threads.md', 'sh', 1);
-    const [dequeue = '', exchange = ''] = blocksOf('../reference/guarantees.md', 'sh', 2);
-    const [shownLease = '', shownReport = ''] = blocksOf('../reference/guarantees.md', 'json', 2);
+  it('turn lookahead on, and get the responses that the guide shows', async () => {
+    const [turnOn = '', dequeue = '', exchange = ''] = blocksOf('hot-threads.md', 'sh', 3);
+    const [shownLease = '', shownReport = ''] = blocksOf('hot-threads.md', 'json', 2);
     await here.putQueue('ledger');
     await terminal.run(turnOn);
     const tasks = await here.enqueueBatch(

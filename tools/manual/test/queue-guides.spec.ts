@@ -218,13 +218,13 @@ describe('The guide on priorities and limits', () => {
 });
 
 describe('The guide on delayed tasks', () => {
-  it('delays a task by an hour with curl and with the command line', async () => {
+  it('delays a task by an hour with the command line', async () => {
     await here.putQueue('later');
     await terminal.run(codeOf('docs/guides/delayed-tasks.md', 'sh').replaceAll('reminders', 'later'));
     const { items } = await makeClient().tasks.list({ queue: 'later' });
     const hours = items.map(({ scheduledAt }) =>
       Math.round((Date.parse(scheduledAt) - Date.now()) / 3_600_000),
     );
-    expect(hours).toEqual([1, 1]);
+    expect(hours).toEqual([1]);
   });
 });
