@@ -15,17 +15,20 @@ export const read = (file) => readFileSync(path.join(root, file), 'utf8');
 export const pageOf = (file) =>
   file.endsWith('.md') ? file.replace(/README\.md$/, 'index.md') : `source/${file.replaceAll('.', '-')}.md`;
 
-/** The groups of pages that the manual's index lists. */
-export const contents = read('docs/README.md')
-  .split(/^## /m)
-  .slice(1)
-  .map((group) => ({
-    text: group.slice(0, group.indexOf('\n')),
-    items: [...group.matchAll(/^(?:-|\d+\.) \[(.+?)\]\((.+?)\): (.+)/gm)].map(
-      ([, text = '', file = '', description = '']) => ({
-        text,
-        link: `/${pageOf(path.join('docs', file))}`,
-        description,
-      }),
-    ),
-  }));
+const index = read('docs/README.md');
+
+/** The index defines each of its links at its end, with a description as the link's title. */
+const pagesByName = new Map(
+  [...index.matchAll(/^\[(.+?)\]: (\S+) ['"](.+)['"]$/gm)].map(
+    ([, text = '', file = '', description = '']) => [
+      text,
+      { text, link: `/${pageOf(path.join('docs', file))}`, description },
+    ],
+  ),
+);
+
+/** The groups of pages that the manual's index lists, one on each line. */
+export const contents = [...index.matchAll(/^- \*\*(.+?):\*\* (.+)/gm)].map(([, text = '', links = '']) => ({
+  text,
+  items: [...links.matchAll(/\[(.+?)\]/g)].flatMap(([, name = '']) => pagesByName.get(name) ?? []),
+}));

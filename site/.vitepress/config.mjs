@@ -12,7 +12,6 @@ import {
 import { keywords } from '../search/keywords.mjs';
 import { fields } from '../search/ranking.mjs';
 import { processTerm, tokenize } from '../search/words.mjs';
-import { languageTabs } from '../tabs.mjs';
 
 const unsearched = /^(docs\/adr\/|source\/|docs\/index\.md)/;
 const addressOf = (/** @type {string} */ link) => link.replace(/(index)?\.md$/, '');
@@ -35,7 +34,7 @@ const generatedContents = /** @type {import('vitepress').DefaultTheme.SidebarIte
 );
 const sidebar = contents.flatMap((group) => [
   group,
-  ...(group.text === 'Reference' ? generatedContents : []),
+  ...(group.text === 'Generated from the code' ? generatedContents : []),
 ]);
 
 const indexOptions = {
@@ -67,7 +66,6 @@ export default defineConfig({
     },
     attrs: { disable: true },
     config(markdown) {
-      markdown.use(languageTabs);
       markdown.renderer.rules.code_inline = (tokens, at) =>
         `<code v-pre>${markdown.utils.escapeHtml(tokens[at]?.content ?? '')}</code>`;
     },

@@ -47,14 +47,8 @@ export async function checkInBrowser(check) {
   const { url, close } = await startServer(0);
   try {
     const page = await browser.newPage({ viewport: { width: 375, height: 700 } });
-    await check('opens a tab by a link and by a click', async () => {
-      await page.goto(`${url}docs/first-program.html#java`);
-      await page.locator('#java + section').waitFor();
-      await page.locator('#python').click();
-      await page.locator('#python + section').waitFor();
-      assert.equal(await page.locator('.tabbed > section:visible').count(), 1);
-    });
     await check('leads from a question to its answer', async () => {
+      await page.goto(`${url}docs/first-program.html`, { waitUntil: 'networkidle' });
       await page.getByRole('button', { name: 'Search' }).click();
       await page.locator('#localsearch-input').fill('How do I abort running jobs?');
       await page.locator('a.result').first().click();

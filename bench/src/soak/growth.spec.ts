@@ -15,7 +15,10 @@ describe('A soak', () => {
   });
 
   it('lets only the tables grow whose retention is documented', () => {
-    const page = readFileSync(new URL('../../../docs/reference/guarantees.md', import.meta.url), 'utf8');
+    const page = readFileSync(
+      new URL('../../../docs/running/database-administration.md', import.meta.url),
+      'utf8',
+    );
     const section = page.split('\n## ').find((part) => part.startsWith('Retention')) ?? '';
     const documented = [...section.matchAll(/^\| `(\w+)`/gm)].map(([, table]) => table);
     expect(documented).toEqual(longKeptTables);

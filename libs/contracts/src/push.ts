@@ -50,7 +50,7 @@ const pushHeaders = z
 /** Delivers the tasks of a queue as HTTP requests. */
 export const queuePush = z.strictObject({
   url: outboundUrl.describe(
-    `The address to which Spool posts each task. Responses show credentials and the query as \`${hiddenValue}\`. Send the address back in that form to keep them. If you change the scheme, host or port, send the credentials, the query and the values of `headers` again, because Spool never sends stored credentials to a different server.`,
+    `The address to which Spool posts each task. Responses show credentials and the query as \`${hiddenValue}\`. Send the address back in that form to keep them. If you change the scheme, host or port, send the credentials, the query and the values of the headers again, because Spool never sends stored credentials to a different server.`,
   ),
   timeoutMs: wholeNumber(limits.minPushTimeoutMs, limits.pushTimeoutMs)
     .default(30_000)
@@ -62,7 +62,9 @@ export const queuePush = z.strictObject({
     ),
   concurrency: wholeNumber(1, limits.pushConcurrency)
     .default(10)
-    .describe('The largest number of requests that each replica sends at once. If you lower it, the open requests still finish. To cap the total of all replicas, give the queue `limits`.'),
+    .describe(
+      'The largest number of requests that each replica sends at once. If you lower it, the open requests still finish. To cap the total of all replicas, give the queue `limits`.',
+    ),
   headers: pushHeaders
     .optional()
     .describe(
