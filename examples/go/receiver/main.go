@@ -52,8 +52,7 @@ func main() {
 			return
 		}
 		result, err := handle(body)
-		var throttled throttledError
-		if errors.As(err, &throttled) {
+		if throttled, ok := errors.AsType[throttledError](err); ok {
 			w.Header().Set("Spool-Pause", "limit-key")
 			w.Header().Set("Retry-After", strconv.Itoa(throttled.seconds))
 			http.Error(w, err.Error(), http.StatusTooManyRequests)

@@ -1,6 +1,6 @@
 // Package spool enqueues and runs the tasks of a Spool server.
 //
-// Copy this file into your module. It needs Go 1.24 and only the standard
+// Copy this file into your module. It needs Go 1.27 and only the standard
 // library. It is an example, with no version and no promise of compatibility.
 // In Spool's repository, docs/guides/go.md shows how to use it, and
 // docs/reference/worker-protocol.md has the rules that it follows.
@@ -689,11 +689,7 @@ func (w *Worker) poll(ctx context.Context, process func(*lease)) error {
 			}
 		})
 		for _, l := range leases {
-			w.tasks.Add(1)
-			go func() {
-				defer w.tasks.Done()
-				process(l)
-			}()
+			w.tasks.Go(func() { process(l) })
 		}
 		if err != nil {
 			failures, wait = failures+1, 0
