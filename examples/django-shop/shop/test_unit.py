@@ -1,4 +1,4 @@
-from datetime import date, datetime, timezone
+from datetime import UTC, date, datetime
 
 from django.test import TestCase
 from spool.django.testing import fake_spool
@@ -21,7 +21,7 @@ class ShopTest(TestCase):
     def test_reports_on_the_previous_day_in_berlin(self) -> None:
         Order.objects.create(customer="ann", day=date(2030, 5, 1))
         with fake_spool() as spool:
-            due_at = datetime(2030, 5, 1, 22, 30, tzinfo=timezone.utc)
+            due_at = datetime(2030, 5, 1, 22, 30, tzinfo=UTC)
             run = spool.run(worker, NIGHTLY, due_at=due_at, attempt=3)
         assert run.result == "2030-05-01: 0 of 1 paid"
         assert run.progress == [{"done": 1, "total": 1}]

@@ -1,21 +1,16 @@
-"""Annotations with names that do not exist when a handler is registered.
-
-Python defers annotations by itself from 3.14. Before that, these programs need the future import.
-"""
+"""Annotations with names that do not exist when a handler is registered."""
 
 import sys
 from datetime import date
 from types import ModuleType
-from typing import Annotated
+from typing import Annotated, NotRequired, ReadOnly
 
 import pydantic
 import pytest
-from typing_extensions import NotRequired, ReadOnly, TypedDict
+from typing_extensions import TypedDict
 
 from spool import InvalidPayloadError, JsonCodec, NewTask
 from spool.testing import FakeClient
-
-DEFERS = sys.version_info >= (3, 14)
 
 HEAD = """
 import functools, os
@@ -47,7 +42,7 @@ class Order:
 
 @pytest.fixture
 def load(monkeypatch):
-    def load(code, postponed=not DEFERS):
+    def load(code, postponed=False):
         module = ModuleType("annotated_shop")
         monkeypatch.setitem(sys.modules, module.__name__, module)
         exec("from __future__ import annotations\n" * postponed + HEAD + code, vars(module))
@@ -110,7 +105,7 @@ def handle(task: Task[Order]):
 }
 
 
-@pytest.mark.parametrize("postponed", sorted({True, not DEFERS}))
+@pytest.mark.parametrize("postponed", [False, True])
 @pytest.mark.parametrize("form", HANDLERS)
 def test_only_the_payload_class_must_exist_and_it_can_come_later(load, form, postponed):
     assert result_of(load(HANDLERS[form] + ORDER, postponed), {"day": "2030-01-02"}) == 2030
@@ -157,7 +152,7 @@ def double(number): return 2 * number
 
 @pytest.mark.parametrize("decorator", ["", "@decorated"])
 @pytest.mark.parametrize("scope", ["if True:", "@lambda run: run()\ndef register():"])
-@pytest.mark.parametrize("returned", ["str", "Receipt"] if DEFERS else ["str"])
+@pytest.mark.parametrize("returned", ["str", "Receipt"])
 def test_a_name_keeps_the_value_that_it_had_at_the_registration(load, scope, decorator, returned):
     code = f"""
 {scope}

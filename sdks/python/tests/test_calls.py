@@ -2,7 +2,7 @@
 
 import asyncio
 import inspect
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta, timezone
 from decimal import Decimal
 
 import pytest
@@ -135,7 +135,7 @@ def test_a_lost_response_is_no_failure(lossy, client, rest, queue):
     lossy.meanwhile = lambda: rest.post(
         f"/queues/{queue}/dequeue", json={"workerId": "a", "waitMs": 4000}
     )
-    lossy.reschedule_task(task, datetime.now(timezone.utc))
+    lossy.reschedule_task(task, datetime.now(UTC))
     assert client.get_task(task).state == "IN_PROGRESS"
     client.request("POST", f"/v1/tasks/{task}/take-back", {})
     lossy.lose, lossy.meanwhile = "", lambda: None

@@ -2,12 +2,11 @@
 
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Annotated, Generic, Literal, TypedDict, TypeVar
+from typing import Annotated, Generic, Literal, NotRequired, TypeAliasType, TypedDict, TypeVar
 
 import pytest
 from annotated_types import Gt, Len
 from pydantic import AfterValidator, BaseModel, BeforeValidator, Field, StringConstraints
-from typing_extensions import NotRequired, TypeAliasType
 
 from spool import InvalidPayloadError, JsonCodec, NewTask, Task, TaskDefinition, Worker
 from spool.testing import FakeClient

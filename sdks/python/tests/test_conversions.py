@@ -1,7 +1,7 @@
 """The class of a value follows its annotation, whatever its spelling is."""
 
 from dataclasses import dataclass, field, make_dataclass
-from datetime import date, datetime, timedelta, timezone
+from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from typing import Annotated, Any, NamedTuple
 
@@ -131,13 +131,7 @@ def test_a_strict_field_refuses_a_conversion(kind, text):
     [(datetime, "2024-01-01 10:00:00+00"), (datetime, "20240101T100000"), (date, "20240101")],
 )
 def test_a_dataclass_reads_every_time_that_python_reads(kind, text):
-    try:
-        expected = kind.fromisoformat(text)
-    except ValueError:
-        # Python 3.10 reads none of these forms.
-        text = "2024-01-01"
-        expected = kind.fromisoformat(text)
-    assert in_dataclass(kind, f'"{text}"') == expected
+    assert in_dataclass(kind, f'"{text}"') == kind.fromisoformat(text)
 
 
 def test_a_field_can_have_the_name_of_its_type():
@@ -146,7 +140,7 @@ def test_a_field_can_have_the_name_of_its_type():
         date: "date | None" = None
         datetime: "datetime | None" = None
 
-    visit = Visit(date(2024, 1, 1), datetime(2024, 1, 1, tzinfo=timezone.utc))
+    visit = Visit(date(2024, 1, 1), datetime(2024, 1, 1, tzinfo=UTC))
     assert codec.decode(codec.encode(visit), Visit) == visit
 
 

@@ -1,7 +1,7 @@
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 from uuid import uuid4
 
@@ -42,7 +42,7 @@ def test_a_restart_changes_nothing_and_a_deploy_only_what_it_names(client, rest,
         cron=["30 2 * * mon", "@daily"],
         time_zone="Asia/Kolkata",
         every=3600,
-        start_at=datetime(2040, 1, 1, tzinfo=timezone.utc),
+        start_at=datetime(2040, 1, 1, tzinfo=UTC),
     )
     declared = Declarations(queues=queues, schedules=[schedule])
 

@@ -6,7 +6,7 @@ import os
 import random
 from collections import deque
 from collections.abc import Sequence
-from datetime import date, datetime, timedelta, timezone
+from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from enum import Enum
 from pathlib import PurePosixPath
@@ -40,7 +40,7 @@ class Pair(NamedTuple):
 FLOATS = [59.91, 0.1, 1.0, -0.0, 1e22, 5e-324, 1.7976931348623157e308]
 DECIMALS = [Decimal(t) for t in ("19.90", "10", "1E+3", "0.1", "12345678901234567890.123456789")]
 ANYTHING = [*FLOATS, 2**70, "1.5", None, True, [0.5, {"a": 59.91}]]
-NOON = datetime(2030, 1, 1, 12, 0, 0, 5, timezone.utc)
+NOON = datetime(2030, 1, 1, 12, 0, 0, 5, UTC)
 LEAVES = [
     (int, [0, -1, 2**70]),
     (float, FLOATS),

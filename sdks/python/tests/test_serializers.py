@@ -2,10 +2,10 @@
 
 import json
 from dataclasses import dataclass, make_dataclass
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from decimal import Decimal
 from enum import Enum
-from typing import Annotated, Any, Generic, Literal, NamedTuple, TypedDict, TypeVar
+from typing import Annotated, Any, Generic, Literal, NamedTuple, TypeAliasType, TypedDict, TypeVar
 
 import pytest
 from pydantic import (
@@ -24,7 +24,6 @@ from pydantic import (
     field_serializer,
 )
 from standardwebhooks.webhooks import Webhook
-from typing_extensions import TypeAliasType
 
 from spool import InvalidPayloadError, JsonCodec, NewTask, Task, TaskDefinition, Worker, verify_push
 from spool._new_task import encode_task
@@ -43,10 +42,10 @@ READ, WRITE = BeforeValidator(from_cents), PlainSerializer(to_cents)
 Cents = Annotated[Decimal, READ, WRITE]
 Positive = Annotated[Decimal, Field(gt=0)]
 TWENTY = Decimal(20)
-NOON = datetime(2030, 1, 2, 12, tzinfo=timezone.utc)
+NOON = datetime(2030, 1, 2, 12, tzinfo=UTC)
 Epoch = Annotated[
     datetime,
-    BeforeValidator(lambda seconds: datetime.fromtimestamp(seconds, timezone.utc)),
+    BeforeValidator(lambda seconds: datetime.fromtimestamp(seconds, UTC)),
     PlainSerializer(datetime.timestamp),
 ]
 
@@ -302,7 +301,7 @@ def test_a_custom_codec_that_knows_annotated_gets_the_constraints():
 
 
 def pushed(annotation, payload, codec):
-    secret, now = "whsec_c2VjcmV0", datetime.now(timezone.utc)
+    secret, now = "whsec_c2VjcmV0", datetime.now(UTC)
     body = json.dumps({"id": "1", "payload": payload})
     headers = {
         "webhook-id": "1",

@@ -5,7 +5,7 @@ import pickle
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from datetime import date, datetime, timedelta, timezone
+from datetime import UTC, date, datetime, timedelta, timezone
 from decimal import Decimal
 from enum import Enum
 from typing import Generic, Literal, NewType, TypedDict, TypeVar
@@ -19,7 +19,7 @@ from spool._new_task import encode_task
 
 T = TypeVar("T")
 codec = JsonCodec()
-NOON = datetime(2030, 1, 1, 12, tzinfo=timezone.utc)
+NOON = datetime(2030, 1, 1, 12, tzinfo=UTC)
 
 
 class Colour(Enum):

@@ -1,7 +1,7 @@
-"""Reads annotations, also those that Python evaluates only on demand, as it does from 3.14."""
+"""Reads annotations, which Python evaluates only on demand."""
 
 import inspect
-import sys
+from annotationlib import Format, call_annotate_function
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import is_dataclass
@@ -9,19 +9,14 @@ from functools import lru_cache
 from types import CellType, FunctionType
 from typing import Annotated, TypeVar, get_args, get_origin, get_type_hints
 
-if sys.version_info >= (3, 14):
-    from annotationlib import Format, call_annotate_function
-
 
 def signature(function: object, *, follow_wrapped: bool = True) -> inspect.Signature:
     """A name that does not exist yet becomes a `ForwardRef`."""
     if not callable(function):
         raise TypeError(f"{function!r} is not callable.")
-    if sys.version_info >= (3, 14):
-        return inspect.signature(
-            function, follow_wrapped=follow_wrapped, annotation_format=Format.FORWARDREF
-        )
-    return inspect.signature(function, follow_wrapped=follow_wrapped)
+    return inspect.signature(
+        function, follow_wrapped=follow_wrapped, annotation_format=Format.FORWARDREF
+    )
 
 
 def name_of(annotation: object) -> str:
@@ -82,15 +77,14 @@ def capture(function: object) -> Callable[[], Mapping[str, object]]:
     reader evaluates each annotation anew, because it could not replace a `ForwardRef` that has
     gone into a validator or a generic model.
     """
-    if sys.version_info >= (3, 14):
-        annotate = getattr(function, "__annotate__", None)
-        if isinstance(annotate, FunctionType) and not _can_evaluate(function):
-            code, names = annotate.__code__, annotate.__globals__
-            known = {name: names[name] for name in code.co_names if name in names}
-            cells = tuple(map(_frozen, annotate.__closure__ or ()))
-            return lambda: call_annotate_function(
-                FunctionType(code, names | known, closure=cells), Format.FORWARDREF, owner=function
-            )
+    annotate = getattr(function, "__annotate__", None)
+    if isinstance(annotate, FunctionType) and not _can_evaluate(function):
+        code, names = annotate.__code__, annotate.__globals__
+        known = {name: names[name] for name in code.co_names if name in names}
+        cells = tuple(map(_frozen, annotate.__closure__ or ()))
+        return lambda: call_annotate_function(
+            FunctionType(code, names | known, closure=cells), Format.FORWARDREF, owner=function
+        )
     return dict
 
 

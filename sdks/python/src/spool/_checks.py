@@ -2,7 +2,7 @@
 
 import math
 import re
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 from ._types import Duration, T
 
@@ -15,8 +15,8 @@ MAX_DELAY = 400 * DAY
 
 _NAME = re.compile(r"(?!\.\.?$)[A-Za-z0-9._-]{1,100}")
 _NOT_PLAIN = re.compile(r"[\x00-\x1f\x7f-\x9f\ud800-\udfff]")
-_EARLIEST = datetime(1970, 1, 1, tzinfo=timezone.utc)
-_LATEST = datetime.max.replace(tzinfo=timezone.utc)
+_EARLIEST = datetime(1970, 1, 1, tzinfo=UTC)
+_LATEST = datetime.max.replace(tzinfo=UTC)
 
 
 def instance(name: str, value: object, kind: type[T]) -> T:
@@ -53,7 +53,7 @@ def time(name: str, value: datetime) -> str:
         raise ValueError(f"{name} needs a time zone, as in datetime.now(timezone.utc).")
     if not _EARLIEST <= value <= _LATEST:
         raise ValueError(f"{name} must be in the years from 1970 to 9999, but is {value}.")
-    return value.astimezone(timezone.utc).isoformat(timespec="milliseconds")
+    return value.astimezone(UTC).isoformat(timespec="milliseconds")
 
 
 def choice(name: str, value: str, allowed: tuple[str, ...]) -> str:

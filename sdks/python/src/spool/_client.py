@@ -1,11 +1,9 @@
 """The two public faces of the producer."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime
 from ssl import SSLContext
-from typing import TYPE_CHECKING
+from typing import Self
 
 from . import _calls
 from ._codec import Codec
@@ -18,9 +16,6 @@ from ._schedule import Schedule
 from ._stored_task import TaskDetail, TaskSummary
 from ._transport import AsyncTransport, BlockingTransport, Transport, run_blocking
 from ._types import Duration, T
-
-if TYPE_CHECKING:
-    from typing_extensions import Self
 
 
 class BaseClient:

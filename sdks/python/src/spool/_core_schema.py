@@ -6,7 +6,7 @@ from contextlib import suppress
 from copy import copy
 from functools import lru_cache, wraps
 from types import GenericAlias, SimpleNamespace
-from typing import cast, get_type_hints, is_typeddict
+from typing import cast, get_type_hints
 
 from pydantic import ConfigDict, PydanticUndefinedAnnotation, TypeAdapter
 from pydantic._internal import _generate_schema
@@ -47,20 +47,16 @@ def per_annotation(build: Callable[[object], T]) -> Callable[[object], T]:
 def schema_of(annotation: object) -> Schema:
     """The schema of a list of the annotation, because a dataclass itself takes no config."""
     with _building:
-        # Before Python 3.12, pydantic refuses typing.TypedDict, and has no option to accept it.
-        changes = {"_SUPPORTS_TYPEDDICT": True, "collect_dataclass_fields": _dataclass_fields}
-        before = {name: vars(_generate_schema)[name] for name in changes}
-        vars(_generate_schema).update(changes)
+        before = vars(_generate_schema)["collect_dataclass_fields"]
+        vars(_generate_schema)["collect_dataclass_fields"] = _dataclass_fields
         try:
             items = cast(type[object], GenericAlias(list, (annotation,)))
             adapter = TypeAdapter(items, config=_CONFIG)
             adapter.rebuild(_types_namespace={})
         except (PydanticUndefinedAnnotation, RuntimeError, TypeError, AttributeError) as error:
-            if isinstance(error, AttributeError) and _add_bases(error.obj):
-                return schema_of(annotation)
             raise TypeError(f"Pydantic cannot handle {name_of(annotation)}: {error}") from error
         finally:
-            vars(_generate_schema).update(before)
+            vars(_generate_schema)["collect_dataclass_fields"] = before
     return cast(Schema, adapter.core_schema)
 
 
@@ -81,13 +77,6 @@ def _dataclass_fields(kind: type, **options: object) -> object:
         field.type, field.metadata = hints.get(name, field.type), {}
     stand_in = SimpleNamespace(__mro__=kind.__mro__, __dataclass_fields__=fields)
     return _collect_fields(stand_in, **options)
-
-
-def _add_bases(kind: object) -> bool:
-    """Pydantic needs the bases of a TypedDict, which Python always records only from 3.12."""
-    if is_lacking := is_typeddict(kind) and not hasattr(kind, "__orig_bases__"):
-        setattr(kind, "__orig_bases__", ())  # noqa: B010
-    return is_lacking
 
 
 def child(schema: Schema, name: str) -> Schema:

@@ -1,20 +1,15 @@
 """A kind of task, which producers and handlers share."""
 
-from __future__ import annotations
-
 import builtins
 from collections.abc import Sequence
 from dataclasses import dataclass, field, is_dataclass
 from datetime import datetime
-from typing import TYPE_CHECKING, Generic, Literal, TypedDict, TypeVar, get_origin, overload
+from typing import Generic, Literal, TypedDict, TypeVar, Unpack, get_origin, overload
 
 from . import _checks
 from ._core_schema import is_model
 from ._new_task import Backoff, NewTask
 from ._types import Duration
-
-if TYPE_CHECKING:
-    from typing_extensions import Unpack
 
 P = TypeVar("P")
 

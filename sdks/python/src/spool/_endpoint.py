@@ -154,7 +154,7 @@ def check_address(url: str) -> httpx.URL:
         address = httpx.URL(url)
         if address.raw_host.decode().encode("idna") and 0 <= (address.port or 0) <= 65_535:
             return address
-    except (httpx.InvalidURL, UnicodeError):
+    except httpx.InvalidURL, UnicodeError:
         pass
     raise ValueError(f"The host or port of {url} is invalid.")
 

@@ -2,7 +2,6 @@
 
 import json
 import math
-import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
@@ -103,11 +102,6 @@ def present(**members: object) -> dict[str, object]:
     return {name: value for name, value in members.items() if value is not None}
 
 
-def portable_time(text: str) -> str:
-    """Python 3.10 reads no Z, and only fractions of three or six digits."""
-    return re.sub(r"\.\d+", lambda match: match[0].ljust(7, "0")[:7], text).replace("Z", "+00:00")
-
-
 class Fields:
     """A JSON object. Its methods raise ValueError if a member is not as expected."""
 
@@ -134,15 +128,15 @@ class Fields:
         return self.get(name, int) / 1000 if name in self else default
 
     def time(self, name: str) -> datetime:
-        return datetime.fromisoformat(portable_time(self.get(name, str)))
+        return datetime.fromisoformat(self.get(name, str))
 
     def text(self, name: str) -> str:
         return write_parsed(self.members.get(name))
 
-    def child(self, name: str) -> "Fields":
+    def child(self, name: str) -> Fields:
         return Fields(self.members.get(name) or {})
 
-    def children(self, name: str, count: int | None = None) -> "list[Fields]":
+    def children(self, name: str, count: int | None = None) -> list[Fields]:
         items = [Fields(item) for item in self.get(name, list)]
         if count not in (None, len(items)):
             raise ValueError(f"The field {name} should have {count} items.")

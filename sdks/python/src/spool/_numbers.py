@@ -46,7 +46,7 @@ class Position:
         is_exact = self._kinds & {"decimal", "int", "str"}
         return with_decimals(value) if is_exact else with_floats(value)
 
-    def _each(self, value: object, convert: Callable[["Position", object], object]) -> object:
+    def _each(self, value: object, convert: Callable[[Position, object], object]) -> object:
         known, other = self._members
         if isinstance(value, dict):
             return {key: convert(known.get(key, other), item) for key, item in value.items()}
@@ -54,7 +54,7 @@ class Position:
         return [convert(known.get(index, other), item) for index, item in items]
 
     @cached_property
-    def _members(self) -> tuple[dict[object, "Position"], "Position"]:
+    def _members(self) -> tuple[dict[object, Position], Position]:
         """The positions of known names and indexes, and that of all others."""
         known: dict[object, list[Schema]] = {}
         other: list[Schema] = []

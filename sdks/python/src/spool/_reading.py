@@ -11,7 +11,7 @@ from decimal import Decimal
 from enum import Enum
 from functools import partial
 from operator import itemgetter
-from typing import Any, NamedTuple, TypeVar, cast
+from typing import Any, NamedTuple, cast
 
 from pydantic_core import CoreSchema, SchemaValidator, ValidationError
 
@@ -29,7 +29,7 @@ from ._core_schema import (
     schema_of,
     with_children,
 )
-from ._json import portable_time, with_floats
+from ._json import with_floats
 from ._numbers import Position, with_decimals
 from ._writing import to_json
 
@@ -47,7 +47,6 @@ _TIMES: dict[object, type[date | time]] = {"date": date, "time": time, "datetime
 _SCALARS = {int: "int", float: "float", str: "str", Decimal: "decimal"}
 # Python's own limit for reading an int. Expanding 1e999999999 would hold the GIL for minutes.
 _MAX_DIGITS = 4_300
-_Container = TypeVar("_Container", dict[str, object], list[object])
 
 
 class _Context(NamedTuple):
@@ -88,7 +87,9 @@ def _path(steps: tuple[int | str, ...]) -> str:
     return "$" + "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in steps)
 
 
-def _with_numbers(container: _Container, fraction: Callable[[str], object]) -> _Container:
+def _with_numbers[C: (dict[str, object], list[object])](
+    container: C, fraction: Callable[[str], object]
+) -> C:
     """Returns a copy, which a validator or a handler is free to change."""
     copy = container.copy()
     for key, item in container.items() if isinstance(container, dict) else enumerate(container):
@@ -97,7 +98,7 @@ def _with_numbers(container: _Container, fraction: Callable[[str], object]) -> _
         if type(item) is bytes:
             copy[key] = fraction(item.decode())
         elif type(item) is dict or type(item) is list:
-            copy[key] = _with_numbers(cast("_Container", item), fraction)
+            copy[key] = _with_numbers(cast("C", item), fraction)
         elif type(item) is _json.Raw:
             copy[key] = int(item.text)
     return copy
@@ -270,7 +271,7 @@ def _member_finder(schema: Schema) -> Callable[[object], object]:
         if isinstance(member, Enum):
             try:
                 members[to_json(member)] = member
-            except (TypeError, ValueError):
+            except TypeError, ValueError:
                 continue
 
     def find(value: object) -> object:
@@ -299,7 +300,7 @@ def _as_last_resort(value: object) -> object:
 def _from_iso(kind: type[date | time], value: object) -> object:
     """Python reads more of ISO 8601 than pydantic, which takes 20240101 for a Unix time."""
     try:
-        return kind.fromisoformat(portable_time(value)) if isinstance(value, str) else value
+        return kind.fromisoformat(value) if isinstance(value, str) else value
     except ValueError:
         return value
 

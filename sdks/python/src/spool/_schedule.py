@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import KW_ONLY, dataclass, fields
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from typing import Literal
 
 from . import _checks
@@ -23,7 +23,7 @@ _TASK_OPTIONS = {
     "backoff",
     "ttl",
 }
-_EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
+_EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
 
 @dataclass(frozen=True)

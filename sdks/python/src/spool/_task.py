@@ -1,7 +1,5 @@
 """A task as the user's code sees it."""
 
-from __future__ import annotations
-
 import asyncio
 import inspect
 from collections.abc import Callable

@@ -19,7 +19,7 @@ from ._endpoint import Call, Endpoint
 from ._types import T
 
 _CONNECTIONS = 32
-_TIMEOUTS = (httpx.ReadTimeout, httpx.WriteTimeout, asyncio.TimeoutError, TimeoutError)
+_TIMEOUTS = (httpx.ReadTimeout, httpx.WriteTimeout, TimeoutError)
 
 
 class Transport(Protocol):

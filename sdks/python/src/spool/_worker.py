@@ -1,7 +1,5 @@
 """The public worker: its handlers, its start and its stop."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import sys
@@ -10,7 +8,7 @@ from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import Future
 from contextlib import ExitStack, contextmanager, suppress
 from queue import Empty, SimpleQueue
-from typing import TYPE_CHECKING, Literal, TypeVar
+from typing import Literal, Self, TypeVar
 
 from . import _checks
 from ._client import AsyncClient, Client
@@ -30,9 +28,6 @@ from ._runtime.stop_signals import on_stop_signals
 from ._task import Task
 from ._transport import BlockingTransport, run_blocking
 from ._types import Duration
-
-if TYPE_CHECKING:
-    from typing_extensions import Self
 
 P = TypeVar("P")
 R = TypeVar("R")

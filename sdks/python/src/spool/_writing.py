@@ -213,10 +213,11 @@ def _restore(written: object, original: object) -> object:
     if written == "**********" and isinstance(original, Secret | SecretStr | SecretBytes):
         raise TypeError("A secret would arrive as asterisks. Give its field a serializer.")
     if isinstance(written, dict) and isinstance(original, dict) and len(written) == len(original):
-        return dict(zip(written, map(_restore, written.values(), original.values()), strict=True))
+        restored = map(_restore, written.values(), original.values(), strict=False)
+        return dict(zip(written, restored, strict=True))
     if isinstance(written, list):
         if isinstance(original, _Set) and len(written) == len(original.items):
             return [_restore(written[index], original.items[index]) for index in original.order]
         if isinstance(original, list | tuple | deque) and len(written) == len(original):
-            return list(map(_restore, written, original))
+            return list(map(_restore, written, original, strict=False))
     return written

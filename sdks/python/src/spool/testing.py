@@ -5,10 +5,8 @@ codec as with a real client. A fake does not order, delay, retry or deduplicate 
 a `PauseLimitKeyError`, a wait runs a task of that limit key only when the pause has ended.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import TYPE_CHECKING
+from typing import Unpack
 
 from ._client import AsyncClient, BaseClient, Client
 from ._codec import Codec, JsonCodec
@@ -23,9 +21,6 @@ from ._transport import run_blocking
 from ._types import T
 from ._worker import Worker
 from .outbox import OutboxRows
-
-if TYPE_CHECKING:
-    from typing_extensions import Unpack
 
 __all__ = ["AsyncFakeClient", "FakeClient", "RealSpool", "Run"]
 

@@ -33,7 +33,7 @@ class Parent:
         self._signals = 0
 
     @classmethod
-    def find(cls) -> "Parent | None":
+    def find(cls) -> Parent | None:
         descriptor = os.environ.pop(_VARIABLE, None)
         return None if descriptor is None else cls(int(descriptor))
 

@@ -48,7 +48,7 @@ class _LastingExecutor(ThreadPoolExecutor):
         try:
             threading.Thread(target=call, daemon=True).start()
         except RuntimeError:
-            # Python 3.12 starts no thread during its exit.
+            # Python starts no thread late in its exit.
             call()
         return future
 
@@ -104,7 +104,11 @@ async def flush_log() -> None:
 
 
 class Jobs:
-    """The asyncio tasks of a worker, like the TaskGroup that Python 3.10 lacks."""
+    """The asyncio tasks of a worker.
+
+    A TaskGroup would cancel all of them if one crashes, but the others must still report the
+    tasks that the worker holds.
+    """
 
     def __init__(self, on_crash: Callable[[BaseException], None]) -> None:
         self._on_crash = on_crash

@@ -1,7 +1,6 @@
 """Results that stand for work which may not have run."""
 
 import asyncio
-import dis
 import inspect
 from collections.abc import AsyncIterable, Awaitable, Iterable, Iterator
 from concurrent.futures import Future
@@ -145,12 +144,9 @@ def refuse_unstarted(handler: object, result: object) -> None:
 def _unstarted_code(result: object) -> CodeType | None:
     if type(result) is GeneratorType:
         return result.gi_code if inspect.getgeneratorstate(result) == inspect.GEN_CREATED else None
-    if type(result) is not AsyncGeneratorType or not result.ag_frame or result.ag_running:
-        return None
-    # Before Python 3.12, only the last instruction shows the state of an async generator.
-    last = result.ag_frame.f_lasti
-    has_moved = last >= 0 and dis.opname[result.ag_code.co_code[last]] != "RETURN_GENERATOR"
-    return None if getattr(result, "ag_suspended", has_moved) else result.ag_code
+    if type(result) is AsyncGeneratorType:
+        return result.ag_code if inspect.getasyncgenstate(result) == inspect.AGEN_CREATED else None
+    return None
 
 
 def layers_of(handler: object) -> Iterator[object]:

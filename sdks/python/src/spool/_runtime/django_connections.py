@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 logger = logging.getLogger("spool")
 
 _thread = threading.local()
-_closable: "list[_SharedThread]" = []
+_closable: list[_SharedThread] = []
 
 if hasattr(os, "register_at_fork"):
     os.register_at_fork(after_in_child=_closable.clear)
@@ -108,7 +108,7 @@ class SharedThreads:
                 _thread.shared.connections = _connections()
 
 
-def _close(connections: "list[BaseDatabaseWrapper]") -> None:
+def _close(connections: list[BaseDatabaseWrapper]) -> None:
     for connection in connections:
         connection.inc_thread_sharing()
         try:
@@ -119,7 +119,7 @@ def _close(connections: "list[BaseDatabaseWrapper]") -> None:
             connection.dec_thread_sharing()
 
 
-def _connections() -> "list[BaseDatabaseWrapper]":
+def _connections() -> list[BaseDatabaseWrapper]:
     db = sys.modules.get("django.db")
     # Another thread may be in the middle of the import.
     if (

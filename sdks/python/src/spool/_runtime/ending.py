@@ -1,7 +1,5 @@
 """What a worker reports for an attempt."""
 
-from __future__ import annotations
-
 import re
 from contextvars import Context
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Prints what a handler has raised."""
 
-from __future__ import annotations
-
 import re
 import traceback
 from contextlib import suppress

@@ -10,8 +10,8 @@ from .. import _annotations
 from .._task import Task
 
 MiddlewareFunction: TypeAlias = Callable[[Task[object]], Iterator[None] | AsyncIterator[None]]
-_Plain: TypeAlias = Callable[[Task[object]], Generator[None, None, None]]
-_Async: TypeAlias = Callable[[Task[object]], AsyncGenerator[None, None]]
+_Plain: TypeAlias = Callable[[Task[object]], Generator[None]]
+_Async: TypeAlias = Callable[[Task[object]], AsyncGenerator[None]]
 
 
 class Middleware:

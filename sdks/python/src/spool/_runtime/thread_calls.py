@@ -8,8 +8,8 @@ from contextvars import ContextVar
 
 from .django_connections import SharedThreads
 
-_current: ContextVar["ThreadCalls | None"] = ContextVar("spool_thread_calls", default=None)
-_observers: dict[asyncio.AbstractEventLoop, "_Observer"] = {}
+_current: ContextVar[ThreadCalls | None] = ContextVar("spool_thread_calls", default=None)
+_observers: dict[asyncio.AbstractEventLoop, _Observer] = {}
 
 
 class ThreadCalls:

@@ -1,7 +1,7 @@
 """What a fake stores, and its answers to the calls of a client."""
 
 import itertools
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from time import monotonic
 from urllib.parse import parse_qsl
 
@@ -25,7 +25,7 @@ class Entry:
         if (attempt := self.attempt) and attempt.progress:
             shown["lease"] = {"progress": attempt.progress[-1]}
         if shown["state"] == "ENQUEUED":
-            is_due = self.task.time("scheduledAt") <= datetime.now(timezone.utc)
+            is_due = self.task.time("scheduledAt") <= datetime.now(UTC)
             shown["phase"] = "ready" if is_due else "scheduled"
         return shown
 
@@ -101,7 +101,7 @@ class Memory:
     def as_dequeued(self, queue: str, given: object) -> Fields:
         task = Fields(parse(write_parsed(given)))
         task_id = str(next(self._ids))
-        now = datetime.now(timezone.utc)
+        now = datetime.now(UTC)
         due = now + timedelta(seconds=task.seconds("delayMs", 0))
         task.members = {
             "queue": queue,
@@ -139,7 +139,7 @@ class Memory:
     def _restart(self, task_id: str) -> object:
         entry = self.entry(task_id)
         if entry.status["state"] == "DEAD":
-            again = entry.task.members | {"scheduledAt": datetime.now(timezone.utc).isoformat()}
+            again = entry.task.members | {"scheduledAt": datetime.now(UTC).isoformat()}
             new = self.store(entry.task.get("queue", str), again)
             entry.status.update(state="RESTARTED", restartedAs=new["id"])
         if entry.status["state"] != "RESTARTED":

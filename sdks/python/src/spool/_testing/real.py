@@ -1,11 +1,9 @@
 """The fixture for tests with a running Spool."""
 
-from __future__ import annotations
-
 from contextlib import ExitStack
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from time import sleep
-from typing import TYPE_CHECKING
+from typing import Self
 
 from .. import _calls, _checks
 from .._client import Client
@@ -18,9 +16,6 @@ from .._transport import run_blocking
 from .._types import Duration
 from .._worker import Worker
 from ..outbox import OutboxRows
-
-if TYPE_CHECKING:
-    from typing_extensions import Self
 
 _SHOWN_TASKS = 10
 
@@ -89,7 +84,7 @@ class RealSpool:
         if self._stack is None:
             raise RuntimeError("Call drain inside the block `with RealSpool(...)`.")
         seconds = _checks.seconds("timeout", timeout, 0, _checks.DAY)
-        end = datetime.now(timezone.utc) + timedelta(seconds=seconds)
+        end = datetime.now(UTC) + timedelta(seconds=seconds)
         # A running worker can move work to a place that one look has already passed.
         quiet_looks = 0
         while quiet_looks < 2:
@@ -106,7 +101,7 @@ class RealSpool:
                     worker._start(None)
                     stack.callback(worker.stop, 0)
             while left:
-                if datetime.now(timezone.utc) >= end:
+                if datetime.now(UTC) >= end:
                     lines = left[:_SHOWN_TASKS]
                     lines += [str(worker.problem) for worker in self._workers if worker.problem]
                     raise TimeoutError(

@@ -5,7 +5,7 @@ import threading
 import time
 from collections.abc import Callable, Coroutine, Sequence
 from contextvars import copy_context
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from typing import TypedDict
 
 from .. import _checks
@@ -109,7 +109,7 @@ class Runner:
         for worker in workers:
             self._adopt_settings(worker)
 
-    def for_async(self) -> "Runner":
+    def for_async(self) -> Runner:
         return Runner(self._memory, self._workers, self._codec, blocking=False)
 
     async def send(self, call: Call[T], timeout: float) -> T:
@@ -182,7 +182,7 @@ class Runner:
     ) -> Entry:
         extra: dict[str, object] = {}
         if isinstance(task, Schedule):
-            due = _checks.time("due_at", due_at or datetime.now(timezone.utc))
+            due = _checks.time("due_at", due_at or datetime.now(UTC))
             extra = {"schedule": {"name": task.name, "dueAt": due}, "scheduledAt": due}
             queue = task.queue or queue
             task = task.task
@@ -212,7 +212,7 @@ class Runner:
                 attempt.timer.cancel()
         attempt.cancellation.wait_for_callbacks()
         if not ending.failed:
-            now = datetime.now(timezone.utc).isoformat()
+            now = datetime.now(UTC).isoformat()
             entry.status.update(ending.item, state="COMPLETED", finishedAt=now)
         elif ending.pause and "limitKey" in task:
             self._memory.pause(task, ending.pause.seconds)

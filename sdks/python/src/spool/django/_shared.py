@@ -2,7 +2,6 @@
 
 import os
 from functools import cached_property
-from typing import TypeVar
 
 from django.core.exceptions import ImproperlyConfigured
 from django.core.signals import setting_changed
@@ -12,10 +11,8 @@ from .._client import AsyncClient, BaseClient, Client
 from ..outbox.django import DjangoOutbox
 from ._settings import Settings, read_settings
 
-_C = TypeVar("_C", bound=BaseClient)
 
-
-def connect(kind: type[_C], settings: Settings) -> _C:
+def connect[C: BaseClient](kind: type[C], settings: Settings) -> C:
     for name, value in {"URL": settings.url, "API_KEY": settings.api_key}.items():
         if not (value or os.environ.get(f"SPOOL_{name}")):
             raise ImproperlyConfigured(f'Set SPOOL["{name}"], or the variable SPOOL_{name}.')

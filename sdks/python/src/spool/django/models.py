@@ -20,12 +20,12 @@ class ThreadIdField(_TextField):
 class OutboxRow(models.Model):
     """A task that the relay has not sent yet. Write rows only with `outbox.enqueue`."""
 
-    id: "models.BigAutoField[int, int]" = models.BigAutoField(primary_key=True)
-    queue: "models.CharField[str, str]" = models.CharField(max_length=100)
+    id: models.BigAutoField[int, int] = models.BigAutoField(primary_key=True)
+    queue: models.CharField[str, str] = models.CharField(max_length=100)
     thread_id = ThreadIdField(null=True)
-    task: "models.TextField[str, str]" = models.TextField()
-    created_at_ms: "models.BigIntegerField[int, int]" = models.BigIntegerField()
-    retry_at_ms: "models.BigIntegerField[int, int]" = models.BigIntegerField(db_default=0)
+    task: models.TextField[str, str] = models.TextField()
+    created_at_ms: models.BigIntegerField[int, int] = models.BigIntegerField()
+    retry_at_ms: models.BigIntegerField[int, int] = models.BigIntegerField(db_default=0)
     refusal: _TextField = models.TextField(null=True)
 
     class Meta:
