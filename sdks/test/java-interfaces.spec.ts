@@ -105,7 +105,7 @@ describe('The guard of Java @nightly', () => {
       save(`${packageOf(sample[0])}/X.java`, `package ${packageOf(sample[0])}; ${sample[side]}`),
     );
     save('META-INF/spring-configuration-metadata.json', JSON.stringify({ properties }));
-    await run(root, ['javac', '--release', '17', ...quickStart.map((option) => `-J${option}`), ...sources]);
+    await run(root, ['javac', '--release', '25', ...quickStart.map((option) => `-J${option}`), ...sources]);
     await run(root, ['jar', '-cf', `${root}.jar`, '.']);
     return `${root}.jar`;
   };

@@ -22,13 +22,13 @@ const languages = [
     name: 'Java',
     generate: generateJava,
     sources: ['sdks/java'],
-    needs: 'JDK 17 or later and Maven (on Debian or Ubuntu: `default-jdk-headless` and `maven`)',
+    needs: 'JDK 25 or later and Maven 3.10 or later',
   },
   {
     name: 'Python',
     generate: generatePython,
     sources: ['sdks/python'],
-    needs: 'Python 3.10 or later with `venv` (on Debian or Ubuntu: `python3-venv`)',
+    needs: 'Python 3.15 or later with `venv`',
   },
 ];
 

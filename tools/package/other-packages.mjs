@@ -10,9 +10,9 @@ import { runQuietly } from '../system/processes.mjs';
 /** @typedef {{ root: string, version: string, destination: string, signal: AbortSignal }} Build */
 
 const tools = [
-  { title: 'Python 3.10 or newer with pip, for the wheel', command: ['python3', '-m', 'pip', '--version'] },
-  { title: 'a JDK 17 or newer, for the Java libraries', command: ['jar', '--version'] },
-  { title: 'Maven, for the Java libraries', command: ['mvn', '--version'] },
+  { title: 'Python 3.15 or newer with pip, for the wheel', command: ['python3', '-m', 'pip', '--version'] },
+  { title: 'a JDK 25 or newer, for the Java libraries', command: ['jar', '--version'] },
+  { title: 'Maven 3.10 or newer, for the Java libraries', command: ['mvn', '--version'] },
   { title: 'Helm, for the chart', command: ['helm', 'version'] },
 ];
 

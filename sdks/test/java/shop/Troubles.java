@@ -43,8 +43,7 @@ class Troubles {
   @SpoolHandler(queue = "${shop.lead-queue:troubles}", type = "lead")
   boolean lead(Task<?> task) {
     task.followUp(NewTask.of("fail", false));
-    boolean isVirtual = Thread.currentThread().toString().startsWith("VirtualThread");
-    return isVirtual == (Runtime.version().feature() >= 21);
+    return Thread.currentThread().isVirtual();
   }
 
   @SpoolHandler(queue = "troubles", type = "fail")

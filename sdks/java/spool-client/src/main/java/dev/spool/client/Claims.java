@@ -173,27 +173,24 @@ final class Claims {
         Loop.call(
             () -> post(action, body, id, timeoutMs, reader),
             answer ->
-                end.accept(
-                    () -> {
-                      onSuccess.accept(answer.value());
-                      if (max > 0) {
-                        accept(answer.leases(), request);
-                      }
-                    }),
+                end.accept(() -> {
+                  onSuccess.accept(answer.value());
+                  if (max > 0) {
+                    accept(answer.leases(), request);
+                  }
+                }),
             failure ->
-                end.accept(
-                    () -> {
-                      if (max > 0 && failure.mayHaveTakenEffect()) {
-                        cancel(id);
-                      }
-                      onFailure.accept(failure);
-                    }));
+                end.accept(() -> {
+                  if (max > 0 && failure.mayHaveTakenEffect()) {
+                    cancel(id);
+                  }
+                  onFailure.accept(failure);
+                }));
     return () ->
-        end.accept(
-            () -> {
-              abort.run();
-              cancel(id);
-            });
+        end.accept(() -> {
+          abort.run();
+          cancel(id);
+        });
   }
 
   private <T> Answer<T> post(

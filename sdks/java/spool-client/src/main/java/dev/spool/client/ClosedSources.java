@@ -53,7 +53,7 @@ final class ClosedSources {
     }
     return isBeforeFirstItem
         && chain.stream().noneMatch(ClosedSources::isFromStage)
-        && isRefusal(chain.get(chain.size() - 1));
+        && isRefusal(chain.getLast());
   }
 
   private static boolean isRefusal(Throwable root) {

@@ -36,12 +36,11 @@ public final class Declarations {
     both.schedules.putAll(schedules);
     others.queues.forEach(
         (queue, settings) -> both.queues.merge(queue, settings, QueueSettings::and));
-    others.schedules.forEach(
-        (name, settings) ->
-            Checks.require(
-                both.schedules.put(name, settings) == null,
-                "The schedule %s is declared twice.",
-                name));
+    others.schedules.forEach((name, settings) ->
+        Checks.require(
+            both.schedules.put(name, settings) == null,
+            "The schedule %s is declared twice.",
+            name));
     return both;
   }
 }

@@ -123,12 +123,11 @@ final class Declarer {
     }
     if (wanted instanceof Map<?, ?> group && stored instanceof Json object) {
       return withImplied(group).entrySet().stream()
-          .flatMap(
-              member ->
-                  differences(
-                      pointer + "/" + member.getKey(),
-                      member.getValue(),
-                      object.members().get(member.getKey().toString())));
+          .flatMap(member ->
+              differences(
+                  pointer + "/" + member.getKey(),
+                  member.getValue(),
+                  object.members().get(member.getKey().toString())));
     }
     if (wanted instanceof List<?> items
         && stored instanceof List<?> others

@@ -82,7 +82,7 @@ final class DeferredWork {
     var work = new DeferredWork();
     work.visit(result, 0, false);
     if (!work.failures.isEmpty() && (!work.hasData || work.hasFailureOutsideMaps)) {
-      throw work.failures.get(0);
+      throw work.failures.getFirst();
     }
     return work;
   }
@@ -152,7 +152,7 @@ final class DeferredWork {
       return null;
     }
     if (value instanceof Optional<?> optional) {
-      return optional.stream().toList();
+      return Arrays.asList(optional.stream().toArray());
     }
     try {
       if (value instanceof Map<?, ?> map) {

@@ -75,21 +75,19 @@ public final class FakeAttempt {
     Map<String, Object> outcome = ending.item().members();
     change(stored -> stored.put("lease", null));
     if (!ending.isFailure()) {
-      change(
-          stored ->
-              stored
-                  .put("state", "COMPLETED")
-                  .put("error", null)
-                  .put("result", outcome.get("result"))
-                  .put("resultError", outcome.get("resultError")));
+      change(stored ->
+          stored
+              .put("state", "COMPLETED")
+              .put("error", null)
+              .put("result", outcome.get("result"))
+              .put("resultError", outcome.get("resultError")));
     } else if (started.hasPaused() || started.cancellation.reason() != null) {
       change(stored -> stored.put("state", "ENQUEUED").put("attempt", view.attempt() - 1));
     } else {
       boolean dies =
           Objects.equals(outcome.get("retryable"), false) || view.attempt() >= view.maxAttempts();
-      change(
-          stored ->
-              stored.put("state", dies ? "DEAD" : "ENQUEUED").put("error", outcome.get("error")));
+      change(stored ->
+          stored.put("state", dies ? "DEAD" : "ENQUEUED").put("error", outcome.get("error")));
       if (dies) {
         FailureLog.died(task, ending);
       }

@@ -214,10 +214,9 @@ public final class FakeSpool extends SpoolClient {
     var response = new Json().put("tasks", stored);
     batch
         .find("join", Json.class)
-        .ifPresent(
-            join ->
-                response.put(
-                    "join", new Json().put("id", store(queue, join.get("task", Json.class)).id())));
+        .ifPresent(join ->
+            response.put(
+                "join", new Json().put("id", store(queue, join.get("task", Json.class)).id())));
     return reader.apply(response);
   }
 
@@ -315,11 +314,10 @@ public final class FakeSpool extends SpoolClient {
       followUps =
           ending.item().has("followUps")
               ? ending.item().list("followUps", Json.class).stream()
-                  .map(
-                      next ->
-                          tasks
-                              .create(next.string("queue"), next)
-                              .put("followsFrom", attempt.task.string("id")))
+                  .map(next ->
+                      tasks
+                          .create(next.string("queue"), next)
+                          .put("followsFrom", attempt.task.string("id")))
                   .toList()
               : List.of();
     }

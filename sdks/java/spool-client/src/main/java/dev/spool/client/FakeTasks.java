@@ -68,20 +68,17 @@ final class FakeTasks implements MemoryOutbox {
 
   Json get(String id) {
     return find(id)
-        .orElseThrow(
-            () ->
-                new SpoolException(
-                    "task_not_found", 404, "The fake has no task " + id + ".", null));
+        .orElseThrow(() ->
+            new SpoolException("task_not_found", 404, "The fake has no task " + id + ".", null));
   }
 
   Stream<Json> matching(TaskQuery query) {
     var newestFirst = new ArrayList<>(all());
     Collections.reverse(newestFirst);
     return newestFirst.stream()
-        .filter(
-            task ->
-                query.filters.members().keySet().stream()
-                    .allMatch(name -> matches(task, name, query.filters.string(name))));
+        .filter(task ->
+            query.filters.members().keySet().stream()
+                .allMatch(name -> matches(task, name, query.filters.string(name))));
   }
 
   private static boolean matches(Json task, String filter, String value) {

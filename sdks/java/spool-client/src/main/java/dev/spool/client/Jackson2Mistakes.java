@@ -76,14 +76,13 @@ final class Jackson2Mistakes extends JacksonMistakes<JavaType, JsonDeserializer<
     } else if (reader instanceof BeanDeserializerBase bean) {
       var properties = new ArrayList<Property<JsonDeserializer<?>>>();
       bean.properties()
-          .forEachRemaining(
-              property ->
-                  properties.add(
-                      new Property<>(
-                          property.getType().getRawClass(),
-                          property.getValueDeserializer(),
-                          property.hasValueTypeDeserializer(),
-                          property instanceof SetterlessProperty)));
+          .forEachRemaining(property ->
+              properties.add(
+                  new Property<>(
+                      property.getType().getRawClass(),
+                      property.getValueDeserializer(),
+                      property.hasValueTypeDeserializer(),
+                      property instanceof SetterlessProperty)));
       visitBean(
           bean.getValueType(),
           bean.handledType(),

@@ -73,14 +73,13 @@ final class Jackson3Mistakes extends JacksonMistakes<JavaType, ValueDeserializer
     } else if (reader instanceof BeanDeserializerBase bean) {
       var properties = new ArrayList<Property<ValueDeserializer<?>>>();
       bean.properties()
-          .forEachRemaining(
-              property ->
-                  properties.add(
-                      new Property<>(
-                          property.getType().getRawClass(),
-                          property.getValueDeserializer(),
-                          property.hasValueTypeDeserializer(),
-                          property instanceof SetterlessProperty)));
+          .forEachRemaining(property ->
+              properties.add(
+                  new Property<>(
+                      property.getType().getRawClass(),
+                      property.getValueDeserializer(),
+                      property.hasValueTypeDeserializer(),
+                      property instanceof SetterlessProperty)));
       visitBean(
           bean.getValueType(),
           bean.handledType(),

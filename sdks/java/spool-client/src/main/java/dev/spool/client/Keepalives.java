@@ -69,7 +69,7 @@ final class Keepalives {
     }
     var items = batch.stream().map(lease -> lease.identify(new Json())).toList();
     Loop.call(
-        () -> post(items, batch.get(0).timeoutMs),
+        () -> post(items, batch.getFirst().timeoutMs),
         results -> {
           batch.forEach(outage::clear);
           outage.succeeded();
@@ -100,7 +100,7 @@ final class Keepalives {
         () -> post(List.of(lease.identify(new Json().put("progress", value))), lease.timeoutMs),
         results -> {
           lease.progressAt = now + 1_000;
-          apply(lease, results.get(0), now);
+          apply(lease, results.getFirst(), now);
         },
         failure -> {
           lease.progressAt = Time.now() + lease.timeoutMs / 3;

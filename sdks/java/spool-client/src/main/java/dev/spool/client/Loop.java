@@ -57,27 +57,22 @@ final class Loop {
       Supplier<T> call, Consumer<T> onSuccess, Consumer<SpoolException> onFailure) {
     Consumer<Throwable> fail =
         e ->
-            run(
-                () ->
-                    onFailure.accept(
-                        e instanceof SpoolException known
-                            ? known
-                            : new SpoolException(
-                                SpoolException.UNREACHABLE,
-                                0,
-                                "The call to Spool failed: " + e,
-                                e)));
+            run(() ->
+                onFailure.accept(
+                    e instanceof SpoolException known
+                        ? known
+                        : new SpoolException(
+                            SpoolException.UNREACHABLE, 0, "The call to Spool failed: " + e, e)));
     try {
       Future<?> future =
-          BACKGROUND.submit(
-              () -> {
-                try {
-                  T value = call.get();
-                  run(() -> onSuccess.accept(value));
-                } catch (Throwable e) {
-                  fail.accept(e);
-                }
-              });
+          BACKGROUND.submit(() -> {
+            try {
+              T value = call.get();
+              run(() -> onSuccess.accept(value));
+            } catch (Throwable e) {
+              fail.accept(e);
+            }
+          });
       return () -> future.cancel(true);
     } catch (OutOfMemoryError noThread) {
       fail.accept(noThread);

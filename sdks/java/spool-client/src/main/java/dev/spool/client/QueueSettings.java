@@ -287,13 +287,12 @@ public final class QueueSettings extends AbstractMap<String, Object> {
   private static Map<String, Object> merge(Map<?, ?> first, Map<?, ?> second) {
     var merged = new LinkedHashMap<String, Object>();
     first.forEach((name, value) -> merged.put(name.toString(), value));
-    second.forEach(
-        (name, value) ->
-            merged.put(
-                name.toString(),
-                first.get(name) instanceof Map<?, ?> old && value instanceof Map<?, ?> group
-                    ? merge(old, group)
-                    : value));
+    second.forEach((name, value) ->
+        merged.put(
+            name.toString(),
+            first.get(name) instanceof Map<?, ?> old && value instanceof Map<?, ?> group
+                ? merge(old, group)
+                : value));
     return Collections.unmodifiableMap(merged);
   }
 }

@@ -112,13 +112,12 @@ final class RawRequests {
   private Object encode(@Nullable Object value) {
     if (value instanceof Map<?, ?> members) {
       var object = new Json();
-      members.forEach(
-          (name, member) ->
-              object.put(
-                  name.toString(),
-                  Json.isUserValue(name.toString())
-                      ? new Json.Raw(codec.encode(member))
-                      : encode(member)));
+      members.forEach((name, member) ->
+          object.put(
+              name.toString(),
+              Json.isUserValue(name.toString())
+                  ? new Json.Raw(codec.encode(member))
+                  : encode(member)));
       return object;
     }
     if (value instanceof Collection<?> items) {

@@ -113,17 +113,16 @@ final class RemoteClient extends SpoolClient {
     Json result =
         retries.send(
             transport.post("dead-tasks/restart", new Json().put("ids", List.of(Checks.taskId(id)))),
-            response -> response.results("results", 1).get(0));
+            response -> response.results("results", 1).getFirst());
     // The refusal already_restarted has the new id too.
     return result
         .findString("newId")
-        .orElseThrow(
-            () ->
-                new SpoolException(
-                    result.string("code"),
-                    0,
-                    "Cannot restart task " + id + ". " + result.string("detail"),
-                    null));
+        .orElseThrow(() ->
+            new SpoolException(
+                result.string("code"),
+                0,
+                "Cannot restart task " + id + ". " + result.string("detail"),
+                null));
   }
 
   @Override
@@ -239,9 +238,8 @@ final class RemoteClient extends SpoolClient {
         .copy()
         .put("cursor", cursor)
         .members()
-        .forEach(
-            (name, value) ->
-                path.append('&').append(name).append('=').append(Transport.escape(value)));
+        .forEach((name, value) ->
+            path.append('&').append(name).append('=').append(Transport.escape(value)));
     return retries.send(
         transport.get(path.toString()),
         page ->

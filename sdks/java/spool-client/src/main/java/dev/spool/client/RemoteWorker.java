@@ -100,11 +100,10 @@ final class RemoteWorker extends SpoolWorker {
           "The worker of queue %s is stopping. Running handlers: %s, with %s ms to finish."
               .formatted(queue(), running(), timeout.toMillis()));
     }
-    Loop.run(
-        () -> {
-          cancelAt = Math.min(cancelAt, deadline);
-          wake();
-        });
+    Loop.run(() -> {
+      cancelAt = Math.min(cancelAt, deadline);
+      wake();
+    });
     return stopped.copy();
   }
 
@@ -272,16 +271,15 @@ final class RemoteWorker extends SpoolWorker {
   private boolean pauseLimitKey(Lease lease, PauseLimitKeyException asked) {
     Json body = KeyPauses.bodyOf(asked);
     var releases = new CompletableFuture<Boolean>();
-    Loop.run(
-        () -> {
-          // The handler has ended, so neither a stop nor the end of the lease may cancel it.
-          lease.attempt = null;
-          if (lease.isAbandoned()) {
-            releases.complete(false);
-          } else {
-            keyPauses.ask(lease, body, releases);
-          }
-        });
+    Loop.run(() -> {
+      // The handler has ended, so neither a stop nor the end of the lease may cancel it.
+      lease.attempt = null;
+      if (lease.isAbandoned()) {
+        releases.complete(false);
+      } else {
+        keyPauses.ask(lease, body, releases);
+      }
+    });
     return releases.join();
   }
 

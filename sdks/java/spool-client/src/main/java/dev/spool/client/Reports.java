@@ -109,14 +109,14 @@ final class Reports {
     claims.exchange(
         body,
         max,
-        batch.get(0).repeats.timeoutMs(),
+        batch.getFirst().repeats.timeoutMs(),
         response ->
             List.of(
                 response.results("complete", complete.size()),
                 response.results("fail", fail.size())),
         results -> {
           onEnd.run();
-          settle(complete, results.get(0));
+          settle(complete, results.getFirst());
           settle(fail, results.get(1));
           outage.succeeded();
         },

@@ -31,17 +31,16 @@ final class Retries {
    * success.
    */
   void change(HttpRequest.Builder request, Predicate<SpoolException> showsItIsDone) {
-    repeat(
-        (limitMs, mayBeDone) -> {
-          try {
-            return transport.send(request, limitMs, Function.identity());
-          } catch (SpoolException e) {
-            if (mayBeDone && showsItIsDone.test(e)) {
-              return new Json();
-            }
-            throw e;
-          }
-        });
+    repeat((limitMs, mayBeDone) -> {
+      try {
+        return transport.send(request, limitMs, Function.identity());
+      } catch (SpoolException e) {
+        if (mayBeDone && showsItIsDone.test(e)) {
+          return new Json();
+        }
+        throw e;
+      }
+    });
   }
 
   private <T> T repeat(Try<T> call) {

@@ -94,10 +94,9 @@ final class Sequences {
   }
 
   private static Stream<?> failing(Exception failure) {
-    return Stream.generate(
-        () -> {
-          throw unchecked(failure);
-        });
+    return Stream.generate(() -> {
+      throw unchecked(failure);
+    });
   }
 
   /** Kotlin and Lombok let a checked exception out of a stream. */

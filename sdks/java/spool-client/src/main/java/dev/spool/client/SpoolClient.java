@@ -301,8 +301,7 @@ public abstract class SpoolClient {
 
     /**
      * For a proxy or your own certificates. Set its version to HTTP/1.1 for an http address, and
-     * give it no executor that handlers can block. Before Java 24, give it no {@code
-     * Authenticator}, with which the JDK does not send the API key (JDK-8326949).
+     * give it no executor that handlers can block.
      */
     public Builder httpClient(HttpClient http) {
       this.http = requireNonNull(http, "httpClient");

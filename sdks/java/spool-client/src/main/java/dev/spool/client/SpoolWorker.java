@@ -239,11 +239,10 @@ public abstract class SpoolWorker implements AutoCloseable {
     private void check(WorkerSettings.Route<?> route) {
       checkPayloadType(route);
       DeferredWork.lazyTypeOf(route.handler())
-          .ifPresent(
-              type ->
-                  Log.warn(
-                      "The handler %s of queue %s returns a %s, which the worker does not run. Its tasks complete without that work, unless a middleware runs it. Do the work before you return, as with block(), or return a CompletableFuture."
-                          .formatted(route.handler().getClass().getName(), queue, type.getName())));
+          .ifPresent(type ->
+              Log.warn(
+                  "The handler %s of queue %s returns a %s, which the worker does not run. Its tasks complete without that work, unless a middleware runs it. Do the work before you return, as with block(), or return a CompletableFuture."
+                      .formatted(route.handler().getClass().getName(), queue, type.getName())));
     }
 
     private void checkPayloadType(WorkerSettings.Route<?> route) {

@@ -37,12 +37,11 @@ final class TaskLog {
     lines.add(line);
     if (!sending) {
       sending = true;
-      Loop.BACKGROUND.execute(
-          () -> {
-            for (var batch = take(); !batch.isEmpty(); batch = take()) {
-              send(batch);
-            }
-          });
+      Loop.BACKGROUND.execute(() -> {
+        for (var batch = take(); !batch.isEmpty(); batch = take()) {
+          send(batch);
+        }
+      });
     }
   }
 

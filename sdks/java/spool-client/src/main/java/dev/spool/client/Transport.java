@@ -20,7 +20,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends one request, and turns every failure into a {@link SpoolException}. */
@@ -83,14 +82,7 @@ final class Transport {
             e);
       }
       throw new SpoolException(
-          SpoolException.UNREACHABLE,
-          0,
-          "Cannot reach Spool at "
-              + url
-              + ": "
-              + reason(e)
-              + (isAboutAuthentication(e) ? keyHint() : ""),
-          e);
+          SpoolException.UNREACHABLE, 0, "Cannot reach Spool at " + url + ": " + reason(e), e);
     }
     String pause =
         response
@@ -121,20 +113,6 @@ final class Transport {
         : failure.toString();
   }
 
-  /** With an Authenticator, the JDK turns a 401 into an exception if it cannot answer it. */
-  private static boolean isAboutAuthentication(IOException failure) {
-    return ErrorText.chainOf(failure).stream()
-        .flatMap(cause -> Stream.of(cause.getStackTrace()))
-        .anyMatch(
-            frame -> frame.getClassName().equals("jdk.internal.net.http.AuthenticationFilter"));
-  }
-
-  private String keyHint() {
-    return http.authenticator().isPresent() && Runtime.version().feature() < 24
-        ? " Before Java 24, an HttpClient with an Authenticator drops the Authorization header, and with it the API key (JDK-8326949). Remove the Authenticator, or use Java 24 or newer."
-        : "";
-  }
-
   private SpoolException problem(HttpResponse<String> response, Json body) {
     String code = body.string("code");
     var message = new StringBuilder(body.string("detail"));
@@ -149,7 +127,7 @@ final class Transport {
     }
     message.append(" (").append(code).append(" from ").append(response.uri());
     body.findString("requestId").ifPresent(id -> message.append(", request ").append(id));
-    message.append(')').append(response.statusCode() == 401 ? keyHint() : "");
+    message.append(')');
     return new SpoolException(code, response.statusCode(), message.toString(), null)
         .withTaskId(body.findString("taskId").orElse(null));
   }
@@ -165,12 +143,8 @@ final class Transport {
     return new SpoolException(
         SpoolException.UNEXPECTED_ANSWER,
         response.statusCode(),
-        "The response from %s is not Spool's: status %s with %s. Check the URL and any gateway before Spool.%s"
-            .formatted(
-                response.uri(),
-                response.statusCode(),
-                content,
-                response.statusCode() == 401 ? keyHint() : ""),
+        "The response from %s is not Spool's: status %s with %s. Check the URL and any gateway before Spool."
+            .formatted(response.uri(), response.statusCode(), content),
         cause);
   }
 
@@ -191,12 +165,11 @@ final class Transport {
 
     @Override
     public void onSubscribe(Flow.Subscription subscription) {
-      body.whenComplete(
-          (value, failure) -> {
-            if (failure instanceof TimeoutException) {
-              subscription.cancel();
-            }
-          });
+      body.whenComplete((value, failure) -> {
+        if (failure instanceof TimeoutException) {
+          subscription.cancel();
+        }
+      });
       text.onSubscribe(subscription);
     }
 

@@ -112,11 +112,10 @@ class CallsIT extends WithSpool {
       assertThat(gateway.losing("DELETE").deleteTask(id)).isTrue();
       assertThat(spool.deleteTask(id)).isFalse();
       assertThat(spool.getTask(id)).isEmpty();
-      assertThatThrownBy(
-              () ->
-                  gateway
-                      .losing("POST")
-                      .request("POST", "/v1/queues/{queue}/pause", null, Void.class, queue))
+      assertThatThrownBy(() ->
+              gateway
+                  .losing("POST")
+                  .request("POST", "/v1/queues/{queue}/pause", null, Void.class, queue))
           .hasMessageContaining("502");
       assertThat(
               gateway

@@ -166,14 +166,13 @@ class ClosedSourcesTest {
         Stream<Integer> saving =
             partner
                 .get(BodyHandlers.ofLines())
-                .map(
-                    row -> {
-                      saved.add(row);
-                      if (saved.size() == rows) {
-                        partner.hangUp.countDown();
-                      }
-                      return saved.size();
-                    });
+                .map(row -> {
+                  saved.add(row);
+                  if (saved.size() == rows) {
+                    partner.hangUp.countDown();
+                  }
+                  return saved.size();
+                });
         if (rows == 0) {
           partner.hangUp.countDown();
         }
@@ -281,10 +280,9 @@ class ClosedSourcesTest {
             new SQLException("This connection has been closed.", "08003"),
             new IllegalArgumentException("The account is closed, or undisclosed."))) {
       expectRetry(
-          iteratorOf(
-              () -> {
-                throw failure;
-              }));
+          iteratorOf(() -> {
+            throw failure;
+          }));
     }
     var output = new BufferedWriter(new StringWriter());
     output.close();

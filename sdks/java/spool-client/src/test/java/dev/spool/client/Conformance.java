@@ -77,11 +77,10 @@ public final class Conformance {
     String run = task.id() + " " + task.leaseToken();
     var told = new CompletableFuture<Void>();
     print("start " + run);
-    task.onCancel(
-        () -> {
-          print("stop " + run);
-          told.complete(null);
-        });
+    task.onCancel(() -> {
+      print("stop " + run);
+      told.complete(null);
+    });
     try {
       return obey(task, task.payload());
     } finally {

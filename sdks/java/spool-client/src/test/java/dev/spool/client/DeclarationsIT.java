@@ -104,23 +104,19 @@ class DeclarationsIT extends WithSpool {
   @Test
   void namesAWrongSetting() {
     for (String target : List.of(queue, name)) {
-      assertThatThrownBy(
-              () ->
-                  spool.declare(
-                      new Declarations().withQueue(target, new QueueSettings().withMaxAttempts(0))))
+      assertThatThrownBy(() ->
+              spool.declare(
+                  new Declarations().withQueue(target, new QueueSettings().withMaxAttempts(0))))
           .hasMessageContainingAll("queue " + target, "maxAttempts");
     }
-    assertThatThrownBy(
-            () ->
-                spool.declare(
-                    new Declarations()
-                        .withSchedule(name, schedule.withCron("61 * * * *", ZoneOffset.UTC))))
+    assertThatThrownBy(() ->
+            spool.declare(
+                new Declarations()
+                    .withSchedule(name, schedule.withCron("61 * * * *", ZoneOffset.UTC))))
         .hasMessageContainingAll("schedule " + name, "cron");
-    assertThatThrownBy(
-            () ->
-                spool.putSchedule(
-                    name,
-                    ScheduleSettings.of(queue, NewTask.of(1).withDelay(LONG)).withEvery(LONG)))
+    assertThatThrownBy(() ->
+            spool.putSchedule(
+                name, ScheduleSettings.of(queue, NewTask.of(1).withDelay(LONG)).withEvery(LONG)))
         .hasMessageContaining("cannot have delayMs");
   }
 
@@ -130,12 +126,11 @@ class DeclarationsIT extends WithSpool {
     String key =
         call(rest.post("api-keys", new Json().put("name", name).put("scopes", List.of(given))))
             .string("key");
-    assertThatThrownBy(
-            () ->
-                SpoolClient.builder()
-                    .apiKey(key)
-                    .build()
-                    .declare(new Declarations().withQueue(queue, new QueueSettings())))
+    assertThatThrownBy(() ->
+            SpoolClient.builder()
+                .apiKey(key)
+                .build()
+                .declare(new Declarations().withQueue(queue, new QueueSettings())))
         .hasMessageContaining(queue)
         .hasMessageFindingMatch("permission .?" + missing);
   }

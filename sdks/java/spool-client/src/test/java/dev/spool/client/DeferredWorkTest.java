@@ -139,10 +139,9 @@ class DeferredWorkTest {
   void failsIfTheWorkOfAStreamThrows(boolean inMiddleware) {
     Object sending =
         Stream.of("mail")
-            .map(
-                mail -> {
-                  throw new IllegalStateException("The connection was closed");
-                });
+            .map(mail -> {
+              throw new IllegalStateException("The connection was closed");
+            });
     for (Object result : List.of(sending, Stream.of("x").map(Integer::valueOf))) {
       assertThat(run(inMiddleware, result).error()).isPresent();
     }
@@ -177,10 +176,9 @@ class DeferredWorkTest {
     assertThat(run(inMiddleware, List.of(3).iterator()).result(int[].class)).containsExactly(3);
     Object failed = failedFuture(new IllegalStateException("Declined"));
     Object refusing =
-        Stream.generate(
-            () -> {
-              throw new NonRetryableException("Declined");
-            });
+        Stream.generate(() -> {
+          throw new NonRetryableException("Declined");
+        });
     for (Object result :
         List.of(completedFuture(failed), List.of(finished, failed), Stream.of(failed), refusing)) {
       assertThat(run(inMiddleware, result).error()).isPresent();

@@ -68,15 +68,14 @@ class FakeAttemptTest {
     var seen = new ArrayList<String>();
     var worker = spool.worker("q").handle(COUNT, Task::payload);
     for (String name : List.of("outer", "inner")) {
-      worker.middleware(
-          (task, next) -> {
-            try {
-              return name + " " + next.call();
-            } catch (InvalidPayloadException e) {
-              seen.add(name);
-              throw e;
-            }
-          });
+      worker.middleware((task, next) -> {
+        try {
+          return name + " " + next.call();
+        } catch (InvalidPayloadException e) {
+          seen.add(name);
+          throw e;
+        }
+      });
     }
     worker.start();
     assertThat(spool.run(COUNT.task(1)).result(String.class)).isEqualTo("outer inner 1");

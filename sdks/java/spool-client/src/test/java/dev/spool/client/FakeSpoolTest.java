@@ -59,10 +59,9 @@ class FakeSpoolTest {
           throw declined;
         };
     var logger = Logger.getLogger("dev.spool.client");
-    logger.setFilter(
-        line -> {
-          throw new IllegalStateException("The disk is full.");
-        });
+    logger.setFilter(line -> {
+      throw new IllegalStateException("The disk is full.");
+    });
     try {
       assertThat(spool.run(NewTask.of(1), Long.class, handler).error()).containsSame(declined);
     } finally {

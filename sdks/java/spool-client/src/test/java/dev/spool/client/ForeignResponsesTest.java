@@ -27,7 +27,8 @@ class ForeignResponsesTest {
       {'leaseMs':0,'maxLeaseMs':0,'keepaliveTimeoutMs':30000,
       'tasks':[{'id':'1','leaseToken':'1','queue':'mails','payload':1,
       'attempt':1,'maxAttempts':1,'priority':5,
-      'enqueuedAt':'2026-01-01T00:00:00Z','scheduledAt':'2026-01-01T00:00:00Z'}]}""";
+      'enqueuedAt':'2026-01-01T00:00:00Z','scheduledAt':'2026-01-01T00:00:00Z'}]}\
+      """;
 
   @Test
   void aCancelIsRepeatedUntilSpoolConfirmsIt() throws Exception {

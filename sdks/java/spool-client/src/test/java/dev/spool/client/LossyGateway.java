@@ -47,12 +47,11 @@ final class LossyGateway implements AutoCloseable {
                         HttpRequest.BodyPublishers.ofByteArray(
                             call.getRequestBody().readAllBytes()));
             call.getRequestHeaders()
-                .forEach(
-                    (name, values) -> {
-                      if (!name.matches("(?i)host|content-length|connection")) {
-                        request.header(name, values.get(0));
-                      }
-                    });
+                .forEach((name, values) -> {
+                  if (!name.matches("(?i)host|content-length|connection")) {
+                    request.header(name, values.get(0));
+                  }
+                });
             var response = http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
             if (losesNext.test(call.getRequestMethod() + " " + call.getRequestURI())) {
               losesNext = next -> false;

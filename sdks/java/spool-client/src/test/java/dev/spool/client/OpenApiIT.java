@@ -170,20 +170,15 @@ class OpenApiIT extends WithSpool {
   void knowsTheRoutesWithIdempotencyKeys() {
     assertThat(document.get("paths").properties())
         .isNotEmpty()
-        .allSatisfy(
-            route ->
-                assertThat(RawRequests.TAKES_IDEMPOTENCY_KEY.matcher(route.getKey()).matches())
-                    .as(route.getKey())
-                    .isEqualTo(
-                        route
-                            .getValue()
-                            .at("/post/parameters")
-                            .valueStream()
-                            .anyMatch(
-                                parameter ->
-                                    resolve(parameter)
-                                        .path("name")
-                                        .asText()
-                                        .equals("Idempotency-Key"))));
+        .allSatisfy(route ->
+            assertThat(RawRequests.TAKES_IDEMPOTENCY_KEY.matcher(route.getKey()).matches())
+                .as(route.getKey())
+                .isEqualTo(
+                    route
+                        .getValue()
+                        .at("/post/parameters")
+                        .valueStream()
+                        .anyMatch(parameter ->
+                            resolve(parameter).path("name").asText().equals("Idempotency-Key"))));
   }
 }

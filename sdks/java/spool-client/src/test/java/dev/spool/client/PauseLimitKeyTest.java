@@ -63,10 +63,9 @@ class PauseLimitKeyTest {
   @Test
   void usesNoAttemptInTheFakeWhereverItIsThrown() {
     Object stream =
-        Stream.generate(
-            () -> {
-              throw pause;
-            });
+        Stream.generate(() -> {
+          throw pause;
+        });
     try (var logged = new Logged()) {
       for (Object result :
           List.of(

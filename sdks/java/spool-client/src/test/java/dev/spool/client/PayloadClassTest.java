@@ -128,11 +128,10 @@ class PayloadClassTest {
 
   private static Stream<Arguments> withEachJackson(String... rows) {
     return Stream.of(new Jackson2Codec(), new Jackson3Codec())
-        .flatMap(
-            codec ->
-                Stream.of(rows)
-                    .map(row -> row.replace('\'', '"').split(" ", -1))
-                    .map(row -> Arguments.of(codec, row[0], row[1], row[2])));
+        .flatMap(codec ->
+            Stream.of(rows)
+                .map(row -> row.replace('\'', '"').split(" ", -1))
+                .map(row -> Arguments.of(codec, row[0], row[1], row[2])));
   }
 
   private static Type typeOf(String name) throws NoSuchFieldException {

@@ -53,14 +53,13 @@ class TransportTest {
   void staysUnderThePathOfItsAddress(String path) {
     var requested = new AtomicReference<String>();
     url += path;
-    failureWith(
-        call -> {
-          try (call) {
-            requested.set(call.getRequestURI().toString());
-            call.getRequestBody().readAllBytes();
-            call.sendResponseHeaders(403, -1);
-          }
-        });
+    failureWith(call -> {
+      try (call) {
+        requested.set(call.getRequestURI().toString());
+        call.getRequestBody().readAllBytes();
+        call.sendResponseHeaders(403, -1);
+      }
+    });
     assertThat(requested.get()).isEqualTo("/tools/spool/v1/queues/q/tasks/batch");
   }
 
@@ -74,12 +73,11 @@ class TransportTest {
   @Test
   void namesTheTargetOfARedirect() {
     var failure =
-        failureWith(
-            call -> {
-              call.getResponseHeaders().add("Location", "/login");
-              call.sendResponseHeaders(302, -1);
-              call.close();
-            });
+        failureWith(call -> {
+          call.getResponseHeaders().add("Location", "/login");
+          call.sendResponseHeaders(302, -1);
+          call.close();
+        });
     assertThat(failure).hasMessageContaining("a redirect to /login");
     assertThat(failure.isTransient()).isFalse();
   }
@@ -87,12 +85,11 @@ class TransportTest {
   @Test
   void takesNoForeignSuccessForAnEnqueue() {
     var failure =
-        failureWith(
-            call -> {
-              call.sendResponseHeaders(200, 0);
-              call.getResponseBody().write("{\"tasks\":[]}".getBytes(UTF_8));
-              call.close();
-            });
+        failureWith(call -> {
+          call.sendResponseHeaders(200, 0);
+          call.getResponseBody().write("{\"tasks\":[]}".getBytes(UTF_8));
+          call.close();
+        });
     assertThat(failure.code()).isEqualTo("unexpected_answer");
   }
 
@@ -110,7 +107,7 @@ class TransportTest {
 
   @ParameterizedTest
   @CsvSource({"Bearer, true", "Bearer, false", "Basic realm=gateway, false", ", false"})
-  void namesAnAuthenticatorThatDropsTheKey(String challenge, boolean isFromSpool) {
+  void sendsTheKeyThroughAClientWithAnAuthenticator(String challenge, boolean isFromSpool) {
     var key = new AtomicReference<String>();
     server.createContext(
         "/",
@@ -125,14 +122,10 @@ class TransportTest {
           call.getResponseBody().write(body.getBytes(UTF_8));
           call.close();
         });
-    assertThat(failure(Duration.ofSeconds(30))).hasMessageNotContaining("Authenticator");
-
     var http = HttpClient.newBuilder().authenticator(new Authenticator() {}).build();
     var spool = SpoolClient.builder().url(url).apiKey("key").httpClient(http).build();
-    var failure = assertThrows(SpoolException.class, () -> spool.enqueueJson("q", List.of("{}")));
-    boolean isOld = Runtime.version().feature() < 24;
-    assertThat(failure.getMessage().contains("JDK-8326949")).isEqualTo(isOld);
-    assertThat(isOld || "Bearer key".equals(key.get())).isTrue();
+    assertThrows(SpoolException.class, () -> spool.enqueueJson("q", List.of("{}")));
+    assertThat(key).hasValue("Bearer key");
   }
 
   @Test

@@ -100,11 +100,8 @@ class ValuesTest {
             () -> SpoolClient.builder().url("spool:3000").build(),
             "SPOOL_API_KEY",
             () -> SpoolClient.builder().url("http://spool.invalid").apiKey("").build())
-        .forEach(
-            (name, call) ->
-                assertThatIllegalArgumentException()
-                    .isThrownBy(call::run)
-                    .withMessageContaining(name));
+        .forEach((name, call) ->
+            assertThatIllegalArgumentException().isThrownBy(call::run).withMessageContaining(name));
   }
 
   @Test

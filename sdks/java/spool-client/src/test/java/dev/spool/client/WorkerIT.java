@@ -110,16 +110,15 @@ class WorkerIT extends WithSpool {
     var worker =
         spool
             .worker(queue)
-            .middleware(
-                (task, next) -> {
-                  try {
-                    return next.call();
-                  } finally {
-                    if (task.isCancelled()) {
-                      seenByMiddleware.add(String.valueOf(task.payload()));
-                    }
-                  }
-                })
+            .middleware((task, next) -> {
+              try {
+                return next.call();
+              } finally {
+                if (task.isCancelled()) {
+                  seenByMiddleware.add(String.valueOf(task.payload()));
+                }
+              }
+            })
             .handleOthers(String.class, handler)
             .start();
     started.await();

@@ -118,7 +118,7 @@ final class HandlerCalls extends ClassVisitor {
     callsByMethod.put(new Target(sourceName, name, descriptor), calls);
     returnedByMethod.put(new Target(sourceName, name, descriptor), returned);
     return new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
-      /** The call whose value is on top of the stack. */
+      // The call whose value is on top of the stack.
       private @Nullable Target latest;
 
       @Override

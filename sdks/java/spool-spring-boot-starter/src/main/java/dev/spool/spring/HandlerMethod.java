@@ -78,10 +78,9 @@ final class HandlerMethod implements Handler<Object> {
     }
     return Arrays.stream(instance.getClass().getInterfaces())
         .flatMap(face -> Arrays.stream(face.getMethods()))
-        .filter(
-            declared ->
-                AopUtils.getMostSpecificMethod(declared, AopUtils.getTargetClass(instance))
-                    .equals(method))
+        .filter(declared ->
+            AopUtils.getMostSpecificMethod(declared, AopUtils.getTargetClass(instance))
+                .equals(method))
         .findFirst()
         .orElse(method);
   }

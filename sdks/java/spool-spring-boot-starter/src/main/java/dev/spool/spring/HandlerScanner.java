@@ -175,13 +175,12 @@ final class HandlerScanner {
             .filter(HandlerCalls.Call::isReturned)
             .map(HandlerCalls.Call::method)
             .filter(method -> HandlerMethod.isPublisher(method.getReturnType()))
-            .map(
-                method ->
-                    "the %s of %s.%s"
-                        .formatted(
-                            method.getReturnType().getSimpleName(),
-                            method.getDeclaringClass().getSimpleName(),
-                            method.getName()))
+            .map(method ->
+                "the %s of %s.%s"
+                    .formatted(
+                        method.getReturnType().getSimpleName(),
+                        method.getDeclaringClass().getSimpleName(),
+                        method.getName()))
             .distinct()
             .toList();
     String source = HandlerCalls.sourceOf(handler);

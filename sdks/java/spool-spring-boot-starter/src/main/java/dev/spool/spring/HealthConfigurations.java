@@ -26,12 +26,11 @@ final class HealthConfigurations {
       var details = new TreeMap<String, Object>();
       workers
           .workers()
-          .forEach(
-              (queue, worker) ->
-                  worker
-                      .problem()
-                      .filter(problem -> problem.code().equals("handlers_stuck"))
-                      .ifPresent(problem -> details.put("worker:" + queue, problem.toString())));
+          .forEach((queue, worker) ->
+              worker
+                  .problem()
+                  .filter(problem -> problem.code().equals("handlers_stuck"))
+                  .ifPresent(problem -> details.put("worker:" + queue, problem.toString())));
       if (details.isEmpty()) {
         return new Report(workers.isRunning() ? "UP" : "UNKNOWN", details);
       }

@@ -93,13 +93,11 @@ final class PayloadValidation {
 
     static Optional<Function<Object, Stream<String>>> checkOf(BeanFactory beans) {
       return validatorOf(beans)
-          .map(
-              validator ->
-                  payload ->
-                      validator.validate(payload).stream()
-                          .map(
-                              violation ->
-                                  violation.getPropertyPath() + " " + violation.getMessage()));
+          .map(validator ->
+              payload ->
+                  validator.validate(payload).stream()
+                      .map(
+                          violation -> violation.getPropertyPath() + " " + violation.getMessage()));
     }
 
     /** A test slice has no such bean. Spring MVC has one that does not work without a provider. */

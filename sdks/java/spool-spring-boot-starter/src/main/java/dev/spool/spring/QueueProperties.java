@@ -48,11 +48,10 @@ final class QueueProperties {
     for (var queue : queues.entrySet()) {
       // The variable SPOOL_QUEUES_BIGORDERS_TTL is about the queue big-orders, if that is declared.
       if (queues.keySet().stream()
-          .noneMatch(
-              other ->
-                  !other.equals(queue.getKey())
-                      && plain(other).equals(queue.getKey())
-                      && queues.get(other).equals(queue.getValue()))) {
+          .noneMatch(other ->
+              !other.equals(queue.getKey())
+                  && plain(other).equals(queue.getKey())
+                  && queues.get(other).equals(queue.getValue()))) {
         declarations =
             declarations.withQueue(queue.getKey(), settingsOf(queue.getKey(), queue.getValue()));
       }
@@ -68,11 +67,10 @@ final class QueueProperties {
       String property = "spool.queues." + queue + "." + key;
       Method method =
           methodOf(key)
-              .orElseThrow(
-                  () ->
-                      new IllegalStateException(
-                          property
-                              + " is no setting of a queue. Write settings such as max-attempts=8 or backoff.initial=5s, and put a queue name with dots in brackets."));
+              .orElseThrow(() ->
+                  new IllegalStateException(
+                      property
+                          + " is no setting of a queue. Write settings such as max-attempts=8 or backoff.initial=5s, and put a queue name with dots in brackets."));
       // Boot binds a placeholder that it cannot resolve as it stands.
       Assert.state(
           !properties.get(key).contains("${"),
@@ -90,10 +88,9 @@ final class QueueProperties {
   /** A key names a setting, or one item of a setting that is a list or a map. */
   private static Optional<Method> methodOf(String key) {
     return Optional.ofNullable(SETTINGS.get(plain(key)))
-        .or(
-            () ->
-                Optional.ofNullable(SETTINGS.get(plain(parentOf(key))))
-                    .filter(method -> method.getParameterTypes()[0].isInterface()));
+        .or(() ->
+            Optional.ofNullable(SETTINGS.get(plain(parentOf(key))))
+                .filter(method -> method.getParameterTypes()[0].isInterface()));
   }
 
   private static Object valueOf(String key, Method method, Map<String, String> properties) {
@@ -102,12 +99,11 @@ final class QueueProperties {
     }
     String prefix = parentOf(key) + ".";
     var items = new LinkedHashMap<String, String>();
-    properties.forEach(
-        (name, value) -> {
-          if (name.startsWith(prefix)) {
-            items.put(name.substring(prefix.length()), value);
-          }
-        });
+    properties.forEach((name, value) -> {
+      if (name.startsWith(prefix)) {
+        items.put(name.substring(prefix.length()), value);
+      }
+    });
     return method.getParameterTypes()[0] == Map.class ? items : List.copyOf(items.values());
   }
 

@@ -41,10 +41,8 @@ final class RollbackCheck {
                 new InterruptedIOException(),
                 new ClosedByInterruptException())
             .stream()
-            .filter(
-                thrown ->
-                    Arrays.stream(method.getExceptionTypes())
-                        .anyMatch(type -> type.isInstance(thrown)))
+            .filter(thrown ->
+                Arrays.stream(method.getExceptionTypes()).anyMatch(type -> type.isInstance(thrown)))
             .toList();
     if (interruptions.isEmpty()) {
       return;
@@ -57,10 +55,9 @@ final class RollbackCheck {
         .filter(rules -> rules != null && writes(rules))
         .flatMap(rules -> interruptions.stream().filter(thrown -> commitsUnasked(rules, thrown)))
         .findFirst()
-        .ifPresent(
-            thrown -> {
-              throw new CommitsOnInterruptException(name, thrown);
-            });
+        .ifPresent(thrown -> {
+          throw new CommitsOnInterruptException(name, thrown);
+        });
   }
 
   /** A handler that saves its progress can ask for the commit, with noRollbackFor. */

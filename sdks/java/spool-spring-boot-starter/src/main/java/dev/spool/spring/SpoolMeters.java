@@ -41,11 +41,10 @@ class SpoolMeters implements SmartInitializingSingleton {
 
   @Override
   public void afterSingletonsInstantiated() {
-    registries.ifUnique(
-        registry -> {
-          workers.handlers().forEach((queue, handlers) -> bindWorker(registry, queue, handlers));
-          relays.ifAvailable(relay -> bindRelay(registry, relay));
-        });
+    registries.ifUnique(registry -> {
+      workers.handlers().forEach((queue, handlers) -> bindWorker(registry, queue, handlers));
+      relays.ifAvailable(relay -> bindRelay(registry, relay));
+    });
   }
 
   private void bindWorker(MeterRegistry registry, String queue, List<FoundHandler<?>> handlers) {

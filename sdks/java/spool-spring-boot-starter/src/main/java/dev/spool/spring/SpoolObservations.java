@@ -48,9 +48,8 @@ final class SpoolObservations implements EnqueueObserver {
         return next.call();
       }
       var context =
-          new ReceiverContext<Task<?>>(
-              (carrier, name) ->
-                  name.equals(TRACEPARENT) ? carrier.traceparent().orElse(null) : null);
+          new ReceiverContext<Task<?>>((carrier, name) ->
+              name.equals(TRACEPARENT) ? carrier.traceparent().orElse(null) : null);
       context.setCarrier(task);
       var observation =
           Observation.createNotStarted("spool.attempt", () -> context, registry.get())

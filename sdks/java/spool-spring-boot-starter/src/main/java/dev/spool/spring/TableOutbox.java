@@ -8,19 +8,17 @@ import java.util.List;
 record TableOutbox(Outbox outbox, CurrentTransaction transaction) implements SpoolOutbox {
   @Override
   public void enqueue(String queue, NewTask task) {
-    transaction.execute(
-        connection -> {
-          outbox.enqueue(connection, queue, task);
-          return null;
-        });
+    transaction.execute(connection -> {
+      outbox.enqueue(connection, queue, task);
+      return null;
+    });
   }
 
   @Override
   public void enqueueBatch(String queue, List<NewTask> tasks) {
-    transaction.execute(
-        connection -> {
-          outbox.enqueueBatch(connection, queue, tasks);
-          return null;
-        });
+    transaction.execute(connection -> {
+      outbox.enqueueBatch(connection, queue, tasks);
+      return null;
+    });
   }
 }

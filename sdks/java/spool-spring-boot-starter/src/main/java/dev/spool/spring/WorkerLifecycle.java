@@ -16,7 +16,6 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
-import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Runs one worker for each queue that has handlers. */
@@ -103,15 +102,13 @@ final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<Conte
 
   /** Boot's own class for this question is in different packages in Boot 3 and 4. */
   private boolean wantsVirtualThreads() {
-    return Runtime.version().feature() >= 21
-        && context
-            .getEnvironment()
-            .getProperty("spring.threads.virtual.enabled", Boolean.class, false);
+    return context
+        .getEnvironment()
+        .getProperty("spring.threads.virtual.enabled", Boolean.class, false);
   }
 
   private ThreadFactory virtualThreads(String queue) {
-    ThreadFactory threads =
-        new VirtualThreadTaskExecutor("spool-" + queue + "-").getVirtualThreadFactory();
+    ThreadFactory threads = Thread.ofVirtual().name("spool-" + queue + "-", 0).factory();
     return work -> {
       Thread thread = threads.newThread(work);
       // It would get the class loader of the thread that all workers of the JVM share.
@@ -141,12 +138,11 @@ final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<Conte
   }
 
   private void beginStop() {
-    workers.forEach(
-        (queue, worker) -> {
-          if (!stops.containsKey(queue)) {
-            stops.put(queue, worker.stopAsync(worker.stopTimeout()));
-          }
-        });
+    workers.forEach((queue, worker) -> {
+      if (!stops.containsKey(queue)) {
+        stops.put(queue, worker.stopAsync(worker.stopTimeout()));
+      }
+    });
   }
 
   @Override

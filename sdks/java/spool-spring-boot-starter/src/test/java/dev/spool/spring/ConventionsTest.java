@@ -54,22 +54,21 @@ class ConventionsTest {
 
   @Test
   void validatesPayloads() {
-    application.run(
-        context -> {
-          var spool = context.getBean(FakeSpool.class);
-          var wrong = new Order(-1);
-          for (var task :
-              List.of(
-                  NewTask.of("valid", wrong),
-                  NewTask.of("list", List.of(wrong)),
-                  DEFINED.task(wrong))) {
-            assertThat(spool.run("q", task).error().orElseThrow())
-                .isInstanceOf(InvalidPayloadException.class)
-                .hasMessageContaining(": id ");
-          }
-          assertThat(spool.run("q", NewTask.of("plain", wrong)).error()).isEmpty();
-          assertThat(spool.run(DEFINED.task(new Order(1))).result(Integer.class)).isEqualTo(1);
-        });
+    application.run(context -> {
+      var spool = context.getBean(FakeSpool.class);
+      var wrong = new Order(-1);
+      for (var task :
+          List.of(
+              NewTask.of("valid", wrong),
+              NewTask.of("list", List.of(wrong)),
+              DEFINED.task(wrong))) {
+        assertThat(spool.run("q", task).error().orElseThrow())
+            .isInstanceOf(InvalidPayloadException.class)
+            .hasMessageContaining(": id ");
+      }
+      assertThat(spool.run("q", NewTask.of("plain", wrong)).error()).isEmpty();
+      assertThat(spool.run(DEFINED.task(new Order(1))).result(Integer.class)).isEqualTo(1);
+    });
   }
 
   @Test
@@ -87,20 +86,19 @@ class ConventionsTest {
                 })
         .withBean(Middleware.class, () -> (task, next) -> "user " + next.call())
         .withBean(SpoolWorkerCustomizer.class, () -> (queue, worker) -> worker.concurrency(3))
-        .run(
-            context -> {
-              for (int id : List.of(1, 2)) {
-                assertThat(
-                        context
-                            .getBean(FakeSpool.class)
-                            .run("q", NewTask.of("plain", new Order(id)))
-                            .result(String.class))
-                    .isEqualTo("user null");
-              }
-              assertThat(started).hasValue(2);
-              assertThat(context.getBean(WorkerLifecycle.class).workers().get("q").concurrency())
-                  .isEqualTo(3);
-            });
+        .run(context -> {
+          for (int id : List.of(1, 2)) {
+            assertThat(
+                    context
+                        .getBean(FakeSpool.class)
+                        .run("q", NewTask.of("plain", new Order(id)))
+                        .result(String.class))
+                .isEqualTo("user null");
+          }
+          assertThat(started).hasValue(2);
+          assertThat(context.getBean(WorkerLifecycle.class).workers().get("q").concurrency())
+              .isEqualTo(3);
+        });
   }
 
   @Test
@@ -110,15 +108,11 @@ class ConventionsTest {
         .withUserConfiguration(Handlers.class)
         .withBean(SpoolClient.class, () -> client)
         .withPropertyValues("spool.outbox.enabled=true", "spool.outbox.create-table=true")
-        .run(
-            context ->
-                context
-                    .getBean(TransactionTemplate.class)
-                    .executeWithoutResult(
-                        status ->
-                            context
-                                .getBean(SpoolOutbox.class)
-                                .enqueue(DEFINED.task(new Order(1)))));
+        .run(context ->
+            context
+                .getBean(TransactionTemplate.class)
+                .executeWithoutResult(status ->
+                    context.getBean(SpoolOutbox.class).enqueue(DEFINED.task(new Order(1)))));
     verify(client).enqueue("q", DEFINED.task(new Order(1)));
   }
 
@@ -128,13 +122,12 @@ class ConventionsTest {
         .withUserConfiguration(FakeSpoolConfiguration.class)
         .withPropertyValues(
             "spool.outbox.enabled=true", "spring.jackson.property-naming-strategy=UPPER_CAMEL_CASE")
-        .run(
-            context -> {
-              context.getBean(SpoolOutbox.class).enqueue(DEFINED.task(new Order(1)));
-              assertThat(context.getBean(FakeSpool.class).outboxRows("q", Object.class))
-                  .map(TaskView::payload)
-                  .containsExactly(Map.of("Id", 1));
-            });
+        .run(context -> {
+          context.getBean(SpoolOutbox.class).enqueue(DEFINED.task(new Order(1)));
+          assertThat(context.getBean(FakeSpool.class).outboxRows("q", Object.class))
+              .map(TaskView::payload)
+              .containsExactly(Map.of("Id", 1));
+        });
   }
 
   @Test
@@ -142,10 +135,7 @@ class ConventionsTest {
     Applications.with("Ssl")
         .withPropertyValues(
             "spool.url=https://spool.invalid", "spool.api-key=key", "spool.ssl.bundle=absent")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasMessageContainingAll("spool.ssl.bundle", "absent"));
+        .run(context ->
+            assertThat(context).getFailure().hasMessageContainingAll("spool.ssl.bundle", "absent"));
   }
 }

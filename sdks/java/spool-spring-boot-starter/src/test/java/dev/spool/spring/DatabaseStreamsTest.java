@@ -112,32 +112,29 @@ class DatabaseStreamsTest {
 
   @Test
   void completesIfTheHandlerHasClosedItsCursor() {
-    expectNoResult(
-        () -> {
-          try (var connection = DATABASE.getConnection();
-              var statement = connection.createStatement();
-              var cursor = statement.executeQuery(NUMBERS)) {
-            return Stream.generate(() -> nextOf(cursor)).takeWhile(number -> number > 0);
-          }
-        });
-    expectNoResult(
-        () -> {
-          try (var numbers = numbersOf(new JdbcTemplate(DATABASE))) {
-            return numbers.map(number -> -number);
-          }
-        });
+    expectNoResult(() -> {
+      try (var connection = DATABASE.getConnection();
+          var statement = connection.createStatement();
+          var cursor = statement.executeQuery(NUMBERS)) {
+        return Stream.generate(() -> nextOf(cursor)).takeWhile(number -> number > 0);
+      }
+    });
+    expectNoResult(() -> {
+      try (var numbers = numbersOf(new JdbcTemplate(DATABASE))) {
+        return numbers.map(number -> -number);
+      }
+    });
     var transaction = new TransactionTemplate(new DataSourceTransactionManager(DATABASE));
     expectNoResult(() -> transaction.execute(status -> numbersOf(new JdbcTemplate(DATABASE))));
   }
 
   @Test
   void completesIfTheSessionOfAResultStreamHasEnded() {
-    expectNoResult(
-        () -> {
-          try (var session = sessions.createEntityManager()) {
-            return parcelsOf(session).map(parcel -> parcel.id);
-          }
-        });
+    expectNoResult(() -> {
+      try (var session = sessions.createEntityManager()) {
+        return parcelsOf(session).map(parcel -> parcel.id);
+      }
+    });
     var transaction = new TransactionTemplate(new JpaTransactionManager(sessions));
     var shared = SharedEntityManagerCreator.createSharedEntityManager(sessions);
     expectNoResult(() -> transaction.execute(status -> parcelsOf(shared).map(parcel -> parcel.id)));
@@ -146,14 +143,13 @@ class DatabaseStreamsTest {
   @Test
   void completesAtAnyItemThatNeedsAnEndedSession() {
     for (int loaded : List.of(0, 5)) {
-      expectNoResult(
-          () -> {
-            try (var session = sessions.createEntityManager()) {
-              List<Parcel> parcels = session.createQuery(PARCELS, Parcel.class).getResultList();
-              parcels.subList(0, loaded).forEach(parcel -> assertThat(parcel.labels).isEmpty());
-              return parcels.stream().map(parcel -> parcel.labels.size());
-            }
-          });
+      expectNoResult(() -> {
+        try (var session = sessions.createEntityManager()) {
+          List<Parcel> parcels = session.createQuery(PARCELS, Parcel.class).getResultList();
+          parcels.subList(0, loaded).forEach(parcel -> assertThat(parcel.labels).isEmpty());
+          return parcels.stream().map(parcel -> parcel.labels.size());
+        }
+      });
     }
   }
 

@@ -32,15 +32,14 @@ class DeclarationsTest {
                 new Declarations()
                     .withQueue(
                         "big-orders", new QueueSettings().withMaxAttempts(2).withLookahead(1)))
-        .withInitializer(
-            context ->
-                context
-                    .getEnvironment()
-                    .getPropertySources()
-                    .addFirst(
-                        new SystemEnvironmentPropertySource(
-                            "test-systemEnvironment",
-                            Map.of("SPOOL_QUEUES_BIGORDERS_MAXATTEMPTS", "9"))))
+        .withInitializer(context ->
+            context
+                .getEnvironment()
+                .getPropertySources()
+                .addFirst(
+                    new SystemEnvironmentPropertySource(
+                        "test-systemEnvironment",
+                        Map.of("SPOOL_QUEUES_BIGORDERS_MAXATTEMPTS", "9"))))
         .withPropertyValues(
             "spool.declare=true",
             "spool.worker.queue-concurrency[a.b]=2",
@@ -50,26 +49,25 @@ class DeclarationsTest {
             "spool.queues[Eu.mails].breaker.error-types[0]=A",
             "spool.queues[Eu.mails].breaker.error-types[1]=B",
             "spool.queues.web_hooks.push.headers.X-Key=1")
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed();
-              var declared = ArgumentCaptor.forClass(Declarations.class);
-              verify(client).declare(declared.capture());
-              assertThat(declared.getValue())
-                  .extracting("queues")
-                  .isEqualTo(
-                      Map.of(
-                          "big-orders",
-                              new QueueSettings()
-                                  .withMaxAttempts(9)
-                                  .withLookahead(1)
-                                  .withLimitsPerKeyRatePer(Duration.ofSeconds(5)),
-                          "Eu.mails",
-                              new QueueSettings()
-                                  .withOnDeath(QueueSettings.OnDeath.HOLD)
-                                  .withBreakerErrorTypes(List.of("A", "B")),
-                          "web_hooks", new QueueSettings().withPushHeaders(Map.of("X-Key", "1"))));
-            });
+        .run(context -> {
+          assertThat(context).hasNotFailed();
+          var declared = ArgumentCaptor.forClass(Declarations.class);
+          verify(client).declare(declared.capture());
+          assertThat(declared.getValue())
+              .extracting("queues")
+              .isEqualTo(
+                  Map.of(
+                      "big-orders",
+                          new QueueSettings()
+                              .withMaxAttempts(9)
+                              .withLookahead(1)
+                              .withLimitsPerKeyRatePer(Duration.ofSeconds(5)),
+                      "Eu.mails",
+                          new QueueSettings()
+                              .withOnDeath(QueueSettings.OnDeath.HOLD)
+                              .withBreakerErrorTypes(List.of("A", "B")),
+                      "web_hooks", new QueueSettings().withPushHeaders(Map.of("X-Key", "1"))));
+        });
   }
 
   @ParameterizedTest

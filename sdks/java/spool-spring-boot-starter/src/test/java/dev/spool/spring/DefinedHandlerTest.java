@@ -33,14 +33,12 @@ class DefinedHandlerTest {
   void runsAndValidatesTheTasksOfANamedDefinition() {
     Applications.withFake()
         .withUserConfiguration(Named.class)
-        .run(
-            context -> {
-              var spool = context.getBean(FakeSpool.class);
-              assertThat(spool.run(CHARGE.task(new Order(7))).result(Long.class)).isEqualTo(7);
-              assertThat(spool.run(CHARGE.task(new Order(0))).error()).isPresent();
-              assertThat(spool.run(Named.REPORT.task(null)).result(String.class))
-                  .isEqualTo("written");
-            });
+        .run(context -> {
+          var spool = context.getBean(FakeSpool.class);
+          assertThat(spool.run(CHARGE.task(new Order(7))).result(Long.class)).isEqualTo(7);
+          assertThat(spool.run(CHARGE.task(new Order(0))).error()).isPresent();
+          assertThat(spool.run(Named.REPORT.task(null)).result(String.class)).isEqualTo("written");
+        });
   }
 
   static class Misspelt {

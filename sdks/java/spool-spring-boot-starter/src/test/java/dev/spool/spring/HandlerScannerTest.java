@@ -192,15 +192,14 @@ class HandlerScannerTest {
             ByReference.class, "the Mono of Reactive.send",
             ByLambda.class, "the Flux of Reactive.sendAll",
             ByClass.class, "the Mono of Sender.handle")
-        .forEach(
-            (application, publisher) ->
-                assertThat(
-                        warningsOf(
-                            application,
-                            spool -> assertThat(spool.run(MAIL.task(1)).error()).isEmpty()))
-                    .singleElement()
-                    .asString()
-                    .contains(application.getName(), publisher, "block()"));
+        .forEach((application, publisher) ->
+            assertThat(
+                    warningsOf(
+                        application,
+                        spool -> assertThat(spool.run(MAIL.task(1)).error()).isEmpty()))
+                .singleElement()
+                .asString()
+                .contains(application.getName(), publisher, "block()"));
   }
 
   @Test

@@ -34,14 +34,13 @@ class PauseLimitKeyTest {
         .withUserConfiguration(Webhooks.class)
         .withBean(MeterRegistry.class, () -> meters)
         .withBean(ObservationRegistry.class, () -> observations)
-        .run(
-            context -> {
-              assertThat(context.getBean(FakeSpool.class).run("q", task).error()).isPresent();
-              assertThat(meters.get("spool.worker.attempts").timer().getId().getTag("outcome"))
-                  .isEqualTo(outcome);
-              assertThat(observed)
-                  .singleElement()
-                  .matches(attempt -> (attempt.getError() != null) == hasError);
-            });
+        .run(context -> {
+          assertThat(context.getBean(FakeSpool.class).run("q", task).error()).isPresent();
+          assertThat(meters.get("spool.worker.attempts").timer().getId().getTag("outcome"))
+              .isEqualTo(outcome);
+          assertThat(observed)
+              .singleElement()
+              .matches(attempt -> (attempt.getError() != null) == hasError);
+        });
   }
 }

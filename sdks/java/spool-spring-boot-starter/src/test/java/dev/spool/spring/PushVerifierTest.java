@@ -35,14 +35,13 @@ class PushVerifierTest {
     application
         .withPropertyValues(
             "spool.push.secret=" + SECRET, "spring.jackson.property-naming-strategy=SNAKE_CASE")
-        .run(
-            context ->
-                assertThat(
-                        context
-                            .getBean(PushVerifier.class)
-                            .verify(body.getBytes(UTF_8), headers::get, Parcel.class)
-                            .payload())
-                    .isEqualTo(new Parcel(7, "A1")));
+        .run(context ->
+            assertThat(
+                    context
+                        .getBean(PushVerifier.class)
+                        .verify(body.getBytes(UTF_8), headers::get, Parcel.class)
+                        .payload())
+                .isEqualTo(new Parcel(7, "A1")));
   }
 
   @Test
@@ -66,11 +65,10 @@ class PushVerifierTest {
   void refusesAWrongSecretOnlyIfTheVerifierIsUsed() {
     application
         .withPropertyValues("spool.push.secret=whsec_?")
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed();
-              assertThatThrownBy(() -> context.getBean(PushVerifier.class))
-                  .hasMessageContaining("A push secret is");
-            });
+        .run(context -> {
+          assertThat(context).hasNotFailed();
+          assertThatThrownBy(() -> context.getBean(PushVerifier.class))
+              .hasMessageContaining("A push secret is");
+        });
   }
 }

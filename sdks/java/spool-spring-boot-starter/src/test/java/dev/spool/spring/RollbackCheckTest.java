@@ -93,16 +93,15 @@ class RollbackCheckTest {
   @CsvSource({"RollsBack, 0", "JakartaRollsBack, 0", "Global, 0", "AsksForCommit, 1", "Work, 1"})
   void startsIfAnInterruptCommitsNothingUnasked(String bean, int rows) throws Exception {
     applicationWith(bean)
-        .run(
-            beans -> {
-              var jdbc = new JdbcTemplate(beans.getBean(DataSource.class));
-              jdbc.execute("CREATE TABLE halves (id INT)");
-              var spool = beans.getBean(FakeSpool.class);
-              Thread.currentThread().interrupt();
-              assertThat(spool.run("q", NewTask.of(1)).error())
-                  .containsInstanceOf(InterruptedException.class);
-              assertThat(jdbc.queryForList("SELECT id FROM halves")).hasSize(rows);
-            });
+        .run(beans -> {
+          var jdbc = new JdbcTemplate(beans.getBean(DataSource.class));
+          jdbc.execute("CREATE TABLE halves (id INT)");
+          var spool = beans.getBean(FakeSpool.class);
+          Thread.currentThread().interrupt();
+          assertThat(spool.run("q", NewTask.of(1)).error())
+              .containsInstanceOf(InterruptedException.class);
+          assertThat(jdbc.queryForList("SELECT id FROM halves")).hasSize(rows);
+        });
   }
 
   @Transactional
@@ -169,11 +168,10 @@ class RollbackCheckTest {
   static class Lambda {
     @Bean
     TaskHandler<Long> handler(Service service) {
-      return of(
-          task -> {
-            service.called(task.payload());
-            return null;
-          });
+      return of(task -> {
+        service.called(task.payload());
+        return null;
+      });
     }
   }
 
@@ -234,12 +232,11 @@ class RollbackCheckTest {
   })
   void refusesToStartIfAnInterruptCommits(String bean, String method) throws Exception {
     applicationWith(bean)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasStackTraceContaining(method)
-                    .hasStackTraceContaining("rollbackFor"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasStackTraceContaining(method)
+                .hasStackTraceContaining("rollbackFor"));
   }
 
   @ParameterizedTest

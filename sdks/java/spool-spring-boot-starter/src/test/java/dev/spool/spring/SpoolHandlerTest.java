@@ -72,22 +72,19 @@ class SpoolHandlerTest {
   @Test
   void passesTypedPayloadsAlsoToLazyBeans() {
     application
-        .withInitializer(
-            context ->
-                context.addBeanFactoryPostProcessor(
-                    new LazyInitializationBeanFactoryPostProcessor()))
+        .withInitializer(context ->
+            context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
         .withPropertyValues("shop.type=named")
         .withBean(Signatures.class)
-        .run(
-            context -> {
-              assertThat(run(context, "named", ORDER)).isEqualTo("q" + ORDER);
-              assertThat(run(context, "nested", Map.of("a", List.of(ORDER))))
-                  .isEqualTo("{a=[" + ORDER + "]}");
-              assertThat(run(context, "primitive", 7)).isEqualTo("7 7");
-              assertThat(run(context, "unknown", 7)).isEqualTo("others");
-              assertThat(context.getBean(FakeSpool.class).run("q", NewTask.of("fail", 1)).error())
-                  .containsInstanceOf(IOException.class);
-            });
+        .run(context -> {
+          assertThat(run(context, "named", ORDER)).isEqualTo("q" + ORDER);
+          assertThat(run(context, "nested", Map.of("a", List.of(ORDER))))
+              .isEqualTo("{a=[" + ORDER + "]}");
+          assertThat(run(context, "primitive", 7)).isEqualTo("7 7");
+          assertThat(run(context, "unknown", 7)).isEqualTo("others");
+          assertThat(context.getBean(FakeSpool.class).run("q", NewTask.of("fail", 1)).error())
+              .containsInstanceOf(IOException.class);
+        });
   }
 
   @Transactional
@@ -108,25 +105,22 @@ class SpoolHandlerTest {
     transactional
         .withPropertyValues("spring.aop.proxy-target-class=" + isSubclass)
         .withUserConfiguration(isScoped ? Scoped.class : Proxied.class)
-        .run(
-            context -> {
-              assertThat(AopUtils.isCglibProxy(context.getBean(Function.class)))
-                  .isEqualTo(isSubclass);
-              assertThat(run(context, "any", ORDER)).isEqualTo(ORDER + " true");
-            });
+        .run(context -> {
+          assertThat(AopUtils.isCglibProxy(context.getBean(Function.class))).isEqualTo(isSubclass);
+          assertThat(run(context, "any", ORDER)).isEqualTo(ORDER + " true");
+        });
   }
 
   @Test
   void startsAgainAfterAStop() {
     application
         .withBean(Signatures.class)
-        .run(
-            context -> {
-              context.stop();
-              assertThat(context.getBean(WorkerLifecycle.class).workers()).isEmpty();
-              context.start();
-              assertThat(run(context, "any", 1)).isEqualTo("others");
-            });
+        .run(context -> {
+          context.stop();
+          assertThat(context.getBean(WorkerLifecycle.class).workers()).isEmpty();
+          context.start();
+          assertThat(run(context, "any", 1)).isEqualTo("others");
+        });
   }
 
   @Test
@@ -141,21 +135,19 @@ class SpoolHandlerTest {
   void usesTheMapperOfTheApplication() {
     application
         .withPropertyValues("spring.jackson.property-naming-strategy=SNAKE_CASE")
-        .run(
-            context ->
-                assertThat(context.getBean(SpoolClient.class).codec().encode(ORDER))
-                    .isEqualTo("{\"order_id\":9007199254740993,\"total\":19.90}"));
+        .run(context ->
+            assertThat(context.getBean(SpoolClient.class).codec().encode(ORDER))
+                .isEqualTo("{\"order_id\":9007199254740993,\"total\":19.90}"));
   }
 
   @Test
   void refusesToCutADecimalToAnInteger() {
-    application.run(
-        context -> {
-          var codec = context.getBean(SpoolClient.class).codec();
-          assertThatIllegalArgumentException()
-              .isThrownBy(() -> codec.decode("{\"orderId\":19.90}", Order.class))
-              .withMessageContaining("orderId");
-        });
+    application.run(context -> {
+      var codec = context.getBean(SpoolClient.class).codec();
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> codec.decode("{\"orderId\":19.90}", Order.class))
+          .withMessageContaining("orderId");
+    });
   }
 
   @Test
@@ -167,11 +159,10 @@ class SpoolHandlerTest {
             "shop.queue=Eu.big_orders",
             "spool.worker.concurrency=3",
             "spool.worker.queue-concurrency[Eu.big_orders]=5")
-        .run(
-            context ->
-                assertThat(context.getBean(MeterRegistry.class).get("spool.worker.slots").gauges())
-                    .map(gauge -> gauge.getId().getTag("queue") + " " + gauge.value())
-                    .containsExactlyInAnyOrder("q 3.0", "Eu.big_orders 5.0"));
+        .run(context ->
+            assertThat(context.getBean(MeterRegistry.class).get("spool.worker.slots").gauges())
+                .map(gauge -> gauge.getId().getTag("queue") + " " + gauge.value())
+                .containsExactlyInAnyOrder("q 3.0", "Eu.big_orders 5.0"));
   }
 
   @Test
@@ -241,11 +232,10 @@ class SpoolHandlerTest {
   void namesAnInvalidHandlerAtTheStart(String bean, String cause) throws ClassNotFoundException {
     transactional
         .withBean(Class.forName(getClass().getName() + "$" + bean))
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .cause()
-                    .hasMessageContainingAll("@SpoolHandler", bean + ".", cause));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .cause()
+                .hasMessageContainingAll("@SpoolHandler", bean + ".", cause));
   }
 }

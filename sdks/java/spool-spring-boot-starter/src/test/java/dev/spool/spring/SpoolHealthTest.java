@@ -20,7 +20,8 @@ class SpoolHealthTest {
       {"leaseMs":3000,"maxLeaseMs":3000,"keepaliveTimeoutMs":30000,
       "tasks":[{"id":"1","leaseToken":"1","queue":"q",
       "payload":null,"attempt":1,"maxAttempts":1,"priority":5,
-      "enqueuedAt":"2026-01-01T00:00:00Z","scheduledAt":"2026-01-01T00:00:00Z"}]}"""
+      "enqueuedAt":"2026-01-01T00:00:00Z","scheduledAt":"2026-01-01T00:00:00Z"}]}\
+      """
           .getBytes(UTF_8);
 
   static class Hanging {
@@ -69,18 +70,17 @@ class SpoolHealthTest {
               "spool.api-key=key",
               "spool.worker.concurrency=1")
           .withBean(Hanging.class)
-          .run(
-              context -> {
-                Object all = context.getBean("spoolHealthIndicator");
-                Object handlers = context.getBean("spoolHandlersHealthIndicator");
-                until(all, "DOWN");
-                assertThat(statusOf(handlers)).isEqualTo("UP");
-                hasTask.set(true);
-                until(handlers, "DOWN");
-                assertThat(statusOf(all)).isEqualTo("DOWN");
-                context.getBean(Hanging.class).mayEnd.complete(null);
-                until(handlers, "UP");
-              });
+          .run(context -> {
+            Object all = context.getBean("spoolHealthIndicator");
+            Object handlers = context.getBean("spoolHandlersHealthIndicator");
+            until(all, "DOWN");
+            assertThat(statusOf(handlers)).isEqualTo("UP");
+            hasTask.set(true);
+            until(handlers, "DOWN");
+            assertThat(statusOf(all)).isEqualTo("DOWN");
+            context.getBean(Hanging.class).mayEnd.complete(null);
+            until(handlers, "UP");
+          });
     } finally {
       server.stop(0);
     }

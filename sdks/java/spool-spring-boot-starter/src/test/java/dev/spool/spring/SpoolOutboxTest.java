@@ -63,44 +63,40 @@ class SpoolOutboxTest {
   })
   void writesOnlyInItsOwnTransaction(String feature, String managerClass) {
     application(feature)
-        .run(
-            context -> {
-              var outbox = context.getBean(SpoolOutbox.class);
-              var manager = context.getBean(PlatformTransactionManager.class);
-              assertThat(manager.getClass().getSimpleName()).isEqualTo(managerClass);
-              var jdbc = new JdbcTemplate(context.getBean(DataSource.class));
-              jdbc.execute(
-                  "CREATE TABLE spool_outbox (queue TEXT, thread_id TEXT, task TEXT, created_at_ms BIGINT)");
-              var transaction = new TransactionTemplate(manager);
-              transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        .run(context -> {
+          var outbox = context.getBean(SpoolOutbox.class);
+          var manager = context.getBean(PlatformTransactionManager.class);
+          assertThat(manager.getClass().getSimpleName()).isEqualTo(managerClass);
+          var jdbc = new JdbcTemplate(context.getBean(DataSource.class));
+          jdbc.execute(
+              "CREATE TABLE spool_outbox (queue TEXT, thread_id TEXT, task TEXT, created_at_ms BIGINT)");
+          var transaction = new TransactionTemplate(manager);
+          transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
 
-              transaction.executeWithoutResult(
-                  outer -> {
-                    outbox.enqueue("undone", TASK);
-                    transaction.executeWithoutResult(inner -> outbox.enqueue("kept", TASK));
-                    outbox.enqueueBatch("undone", List.of(TASK, TASK));
-                    transaction.executeWithoutResult(
-                        inner -> outbox.enqueueBatch("batch", List.of(TASK, TASK)));
-                    outer.setRollbackOnly();
-                  });
-              assertRefused(outbox, "@Transactional");
-              assertRefusedAfterTheEnd(outbox, transaction);
-              assertNeedsAnotherAfterTheCommit(outbox, transaction);
-              var foreign =
-                  new DataSourceTransactionManager(
-                      new DriverManagerDataSource("jdbc:h2:mem:other"));
-              new TransactionTemplate(foreign)
-                  .executeWithoutResult(
-                      status -> {
-                        jdbc.execute("SELECT 1");
-                        assertRefused(outbox, "spool.outbox.data-source");
-                      });
-              transaction.setReadOnly(true);
-              transaction.executeWithoutResult(status -> assertRefused(outbox, "read-only"));
+          transaction.executeWithoutResult(outer -> {
+            outbox.enqueue("undone", TASK);
+            transaction.executeWithoutResult(inner -> outbox.enqueue("kept", TASK));
+            outbox.enqueueBatch("undone", List.of(TASK, TASK));
+            transaction.executeWithoutResult(
+                inner -> outbox.enqueueBatch("batch", List.of(TASK, TASK)));
+            outer.setRollbackOnly();
+          });
+          assertRefused(outbox, "@Transactional");
+          assertRefusedAfterTheEnd(outbox, transaction);
+          assertNeedsAnotherAfterTheCommit(outbox, transaction);
+          var foreign =
+              new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:other"));
+          new TransactionTemplate(foreign)
+              .executeWithoutResult(status -> {
+                jdbc.execute("SELECT 1");
+                assertRefused(outbox, "spool.outbox.data-source");
+              });
+          transaction.setReadOnly(true);
+          transaction.executeWithoutResult(status -> assertRefused(outbox, "read-only"));
 
-              assertThat(jdbc.queryForList("SELECT queue FROM spool_outbox", String.class))
-                  .containsExactly("kept", "batch", "batch", "before", "another");
-            });
+          assertThat(jdbc.queryForList("SELECT queue FROM spool_outbox", String.class))
+              .containsExactly("kept", "batch", "batch", "before", "another");
+        });
   }
 
   private static void assertNeedsAnotherAfterTheCommit(
@@ -144,42 +140,35 @@ class SpoolOutboxTest {
     application("DataSourceTransactionManager")
         .withUserConfiguration(FakeSpoolConfiguration.class)
         .withPropertyValues("spool.outbox.relay.enabled=true")
-        .run(
-            context -> {
-              var outbox = context.getBean(SpoolOutbox.class);
-              var transaction = context.getBean(TransactionTemplate.class);
-              transaction.executeWithoutResult(
-                  status -> {
-                    outbox.enqueue("q", NewTask.of(2));
-                    status.setRollbackOnly();
-                  });
-              transaction.executeWithoutResult(
-                  status -> {
-                    outbox.enqueue("q", TASK);
-                    outbox.enqueueBatch("q", List.of(NewTask.of(3), NewTask.of(4)));
-                    var invalid = List.of(TASK, TASK.withDedupMode(NewTask.DedupMode.REPLACE));
-                    assertThatIllegalArgumentException()
-                        .isThrownBy(() -> outbox.enqueueBatch("q", invalid))
-                        .withMessageStartingWith("tasks[1]: ");
-                    assertThatIllegalArgumentException()
-                        .isThrownBy(() -> outbox.enqueue("a b", TASK));
-                    assertThatIllegalArgumentException()
-                        .isThrownBy(() -> outbox.enqueue("q", NewTask.of("x".repeat(262_144))));
-                    assertThatIllegalArgumentException()
-                        .isThrownBy(
-                            () ->
-                                outbox.enqueue(
-                                    "q",
-                                    TASK.withDedupKey("k")
-                                        .withDedupMode(NewTask.DedupMode.REPLACE)));
-                  });
+        .run(context -> {
+          var outbox = context.getBean(SpoolOutbox.class);
+          var transaction = context.getBean(TransactionTemplate.class);
+          transaction.executeWithoutResult(status -> {
+            outbox.enqueue("q", NewTask.of(2));
+            status.setRollbackOnly();
+          });
+          transaction.executeWithoutResult(status -> {
+            outbox.enqueue("q", TASK);
+            outbox.enqueueBatch("q", List.of(NewTask.of(3), NewTask.of(4)));
+            var invalid = List.of(TASK, TASK.withDedupMode(NewTask.DedupMode.REPLACE));
+            assertThatIllegalArgumentException()
+                .isThrownBy(() -> outbox.enqueueBatch("q", invalid))
+                .withMessageStartingWith("tasks[1]: ");
+            assertThatIllegalArgumentException().isThrownBy(() -> outbox.enqueue("a b", TASK));
+            assertThatIllegalArgumentException()
+                .isThrownBy(() -> outbox.enqueue("q", NewTask.of("x".repeat(262_144))));
+            assertThatIllegalArgumentException()
+                .isThrownBy(() ->
+                    outbox.enqueue(
+                        "q", TASK.withDedupKey("k").withDedupMode(NewTask.DedupMode.REPLACE)));
+          });
 
-              assertRefused(outbox, "@Transactional");
-              assertThat(context.getBeanProvider(RelayLifecycle.class).getIfAvailable()).isNull();
-              assertThat(context.getBean(FakeSpool.class).enqueued("q", Integer.class))
-                  .map(TaskView::payload)
-                  .containsExactly(1, 3, 4);
-            });
+          assertRefused(outbox, "@Transactional");
+          assertThat(context.getBeanProvider(RelayLifecycle.class).getIfAvailable()).isNull();
+          assertThat(context.getBean(FakeSpool.class).enqueued("q", Integer.class))
+              .map(TaskView::payload)
+              .containsExactly(1, 3, 4);
+        });
   }
 
   @ParameterizedTest
@@ -194,14 +183,13 @@ class SpoolOutboxTest {
         .withBean(
             DataSource.class, () -> new LazyConnectionDataSourceProxy(isRouting ? routing : plain))
         .withPropertyValues("spool.outbox.relay.enabled=true")
-        .run(
-            context ->
-                assertThat(
-                        context
-                            .getBean(RelayLifecycle.class)
-                            .healthDetails()
-                            .containsKey("relay:routing"))
-                    .isEqualTo(isRouting));
+        .run(context ->
+            assertThat(
+                    context
+                        .getBean(RelayLifecycle.class)
+                        .healthDetails()
+                        .containsKey("relay:routing"))
+                .isEqualTo(isRouting));
   }
 
   @ParameterizedTest

@@ -22,10 +22,9 @@ final class WriterProgram {
     outbox.createTable();
     var imported =
         IntStream.range(0, 1_100)
-            .mapToObj(
-                i ->
-                    NewTask.of("" + i, i < 20 ? "🚚".repeat(60_000) : "")
-                        .withThreadId(queue + "-import"))
+            .mapToObj(i ->
+                NewTask.of("" + i, i < 20 ? "🚚".repeat(60_000) : "")
+                    .withThreadId(queue + "-import"))
             .toList();
     try (var relay = outbox.startRelay(Duration.ofMillis(10), Duration.ofHours(1))) {
       write(

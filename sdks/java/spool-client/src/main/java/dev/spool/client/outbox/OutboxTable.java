@@ -111,20 +111,19 @@ record OutboxTable(DataSource dataSource, String name, Warnings warnings) {
   }
 
   Page readPage(long nowMs, List<String> fullQueues, int limit) throws SQLException {
-    return run(
-        connection -> {
-          warnings.noteRelayed(connection);
-          Dialect dialect = Dialect.of(connection);
-          String sql = dialect.readPage(name, nowMs, fullQueues, limit, List.of());
-          Page page = pageOf(query(connection, sql, OutboxTable::rowsOf), limit);
-          if (page.rows().stream().allMatch(row -> row.weight() <= SMALL_TASK_BYTES)) {
-            return page;
-          }
-          List<Long> ids = page.rows().stream().map(StoredRow::id).toList();
-          String whole = dialect.readPage(name, nowMs, fullQueues, limit, ids);
-          return new Page(
-              query(connection, whole, OutboxTable::rowsOf), page.isFull(), page.nextLimit());
-        });
+    return run(connection -> {
+      warnings.noteRelayed(connection);
+      Dialect dialect = Dialect.of(connection);
+      String sql = dialect.readPage(name, nowMs, fullQueues, limit, List.of());
+      Page page = pageOf(query(connection, sql, OutboxTable::rowsOf), limit);
+      if (page.rows().stream().allMatch(row -> row.weight() <= SMALL_TASK_BYTES)) {
+        return page;
+      }
+      List<Long> ids = page.rows().stream().map(StoredRow::id).toList();
+      String whole = dialect.readPage(name, nowMs, fullQueues, limit, ids);
+      return new Page(
+          query(connection, whole, OutboxTable::rowsOf), page.isFull(), page.nextLimit());
+    });
   }
 
   private static Page pageOf(List<StoredRow> due, int limit) {
@@ -201,16 +200,15 @@ record OutboxTable(DataSource dataSource, String name, Warnings warnings) {
     String ascii = TaskText.toAscii(refusal);
     String stored = ascii.substring(0, Math.min(ascii.length(), REFUSAL_CHARACTERS));
     String sql = "UPDATE " + name + " SET refusal = ?, retry_at_ms = ? WHERE id = ?";
-    return run(
-        connection -> {
-          try (var statement = connection.prepareStatement(sql)) {
-            statement.setString(1, stored);
-            statement.setLong(2, retryAtMs);
-            statement.setLong(3, id);
-            statement.executeUpdate();
-            return stored;
-          }
-        });
+    return run(connection -> {
+      try (var statement = connection.prepareStatement(sql)) {
+        statement.setString(1, stored);
+        statement.setLong(2, retryAtMs);
+        statement.setLong(3, id);
+        statement.executeUpdate();
+        return stored;
+      }
+    });
   }
 
   void delete(List<Long> ids) throws SQLException {

@@ -76,7 +76,7 @@ final class PageRelay {
       deleteConfirmed();
     }
     if (!outages.isEmpty()) {
-      throw outages.get(0);
+      throw outages.getFirst();
     }
     return page.isFull();
   }
@@ -133,7 +133,7 @@ final class PageRelay {
         send(new Batch(batch.queue(), List.of(row)), round, heldThreads, outages);
       }
     } else {
-      Valid row = rows.get(0);
+      Valid row = rows.getFirst();
       round.noteRefusal(row.id());
       if (row.threadId() != null) {
         heldThreads.add(row.threadId());
