@@ -7,12 +7,10 @@ import { setUpFolder } from '@spool/test-bed/support/eventually.js';
 import { inRepository } from '@spool/test-bed/support/manual.js';
 import { transformSync } from '@swc/core';
 import { run } from './java/maven.js';
+import { exampleOf } from './support/guide-workers.js';
 
 const guide = readFileSync(inRepository('docs/guides/workers.md'), 'utf8');
-const tabOf = (language: string) =>
-  new RegExp(`^## Derive a UUID or a shorter key$.*?^### ${language}\n\n\`{3}\\w+\n(.*?)^\`{3}$`, 'ms').exec(
-    guide,
-  )?.[1];
+const codeIn = (language: string) => exampleOf('workers', 'Derive a UUID or a shorter key', language);
 
 const longestKey = derivedIdempotencyKey(String(2n ** 63n - 1n), Date.parse('2200-01-01'));
 const keys = ['task_1_1764798000000', longestKey, `${longestKey}-fee`];
@@ -21,17 +19,17 @@ const keys = ['task_1_1764798000000', longestKey, `${longestKey}-fee`];
 const programs = {
   'keys.mjs': () =>
     transformSync(
-      `${tabOf('TypeScript')} for (const key of process.argv.slice(2)) console.log(shortKeyOf(key), uuidOf(key));`,
+      `${codeIn('TypeScript')} for (const key of process.argv.slice(2)) console.log(shortKeyOf(key), uuidOf(key));`,
       { swcrc: false, jsc: { parser: { syntax: 'typescript' }, target: 'es2022' } },
     ).code,
   'Keys.java': () => `import java.nio.charset.*; import java.security.*; import java.util.*;
-    class Keys { ${tabOf('Java')}
+    class Keys { ${codeIn('Java')}
       public static void main(String[] keys) throws Exception {
         for (var key : keys) System.out.println(shortKeyOf(key) + " " + uuidOf(key));
       }
     }`,
   'keys.py': () =>
-    `${tabOf('Python')}\nimport sys\nfor key in sys.argv[1:]: print(short_key_of(key), uuid_of(key))`,
+    `${codeIn('Python')}\nimport sys\nfor key in sys.argv[1:]: print(short_key_of(key), uuid_of(key))`,
 };
 
 describe('The guide on idempotency keys', () => {

@@ -17,15 +17,14 @@ import { copySources } from './support/clone.js';
 
 const spool = setUpSpool();
 const start = setUpProcesses();
-const page = 'docs/first-program.md';
 
 const makeClient = () => new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
 const linesOf = (commands: string): string[] => commands.trim().split('\n');
 const buildOf = (commands: string): string => linesOf(commands).slice(0, -1).join('\n');
 
 describe.each([
-  ['java', javaWorker, 'Hello.java'],
-  ['python', pythonWorker, 'hello.py'],
+  ['java', javaWorker, 'Shop.java'],
+  ['python', pythonWorker, 'orders.py'],
 ])('The first steps in %s', (language, { file, sourceOf, commands }, fileOfPage) => {
   const clone = setUpFolder();
 
@@ -64,14 +63,14 @@ describe.each([
   });
 
   it("run the manual's first program, which needs the same build", async () => {
-    const script = codeBlocksOf(page).find(({ code }) => code.includes(fileOfPage))?.code ?? '';
-    expect(buildOf(script)).toBe(buildOf(commands));
-    const source = codeOf(page, language).replace('http://127.0.0.1:3000', spool.url);
+    const page = `docs/guides/${language}.md`;
+    const [source, script] = codeBlocksOf(page).map(({ code }) => code);
+    const address = 'export SPOOL_URL=http://127.0.0.1:3000';
+    expect(buildOf(script)).toBe(`${address}\n${buildOf(commands)}`);
     await writeFile(`${clone()}/${fileOfPage}`, source);
-    const program = startLastLine(script);
-    await program.untilPrinted(codeOf(page, 'text'));
-    await program.end('SIGINT');
-    const { items } = await makeClient().tasks.list({ queue: 'hello' });
+    const program = startLastLine(script.replace(address, `export SPOOL_URL=${spool.url}`));
+    expect(await program.ended()).toContain(codeOf(page, 'text'));
+    const { items } = await makeClient().tasks.list({ queue: 'orders' });
     expect(new Set(items.map(({ state }) => state))).toEqual(new Set(['COMPLETED']));
   });
 });

@@ -4,12 +4,12 @@ import path from 'node:path';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
-import { codeBlocksOf, codeOf, inRepository } from '@spool/test-bed/support/manual.js';
+import { codeOf, inRepository } from '@spool/test-bed/support/manual.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { buildTimeoutMs, builtJava, classpathOf, maven, quickStart, run } from './java/maven.js';
+import { blocksBeforeRecipes } from './support/guide-workers.js';
 
 const guide = 'docs/guides/java.md';
-const specification = 'docs/specification/java.md';
 const { version } = JSON.parse(readFileSync(inRepository('package.json'), 'utf8')) as { version: string };
 
 beforeAll(builtJava, buildTimeoutMs);
@@ -83,10 +83,7 @@ describe('The Java library', () => {
   it(
     'runs the code of its guide in a new project @nightly',
     async () => {
-      // The classes of the package shop need Spring, and spring-guide.spec.ts runs them.
-      const blocks = [guide, specification]
-        .flatMap(codeBlocksOf)
-        .filter(({ code }) => !code.startsWith('package shop;'));
+      const blocks = blocksBeforeRecipes(guide);
       const [shop = '', ...others] = blocks
         .filter(({ language }) => language === 'java')
         .map(({ code }) => code);
@@ -108,7 +105,7 @@ describe('The Java library', () => {
       }`,
       );
       const script =
-        blocks.find(({ language, code }) => language === 'sh' && code.includes('Shop'))?.code ?? '';
+        blocks.find(({ language, code }) => language === 'sh' && code.includes('mvn -q test'))?.code ?? '';
       expect(await runWithSpool('bash', '-ec', script)).toContain(codeOf(guide, 'text'));
       expect(readFileSync(path.join(folder(), 'target/surefire-reports/ShopTest.txt'), 'utf8')).toContain(
         'Tests run: 2, Failures: 0',

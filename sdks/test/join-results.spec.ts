@@ -10,18 +10,18 @@ import { buildTimeoutMs } from './java/maven.js';
 import { setUpProcesses } from './java/processes.js';
 import { languages } from './support/guide-workers.js';
 
-const recipeOf = (name: string) =>
-  codeBlocksOf('docs/guides/joins.md').find(({ code }) => code.includes(name))?.code;
+const recipeOf = (guide: string, name: string) =>
+  codeBlocksOf(`docs/guides/${guide}.md`).find(({ code }) => code.includes(name))?.code;
 
 const workers: Readonly<Record<string, string>> = {
-  TypeScript: `${recipeOf('completedTasksOf')}
+  TypeScript: `${recipeOf('joins', 'completedTasksOf')}
     const sum = async (task) => (await completedTasksOf(task)).reduce((total, { result }) => total + result, 0);
     await new Worker({ client: spool, queue: process.env.QUEUE, handlers: { sum } }).start();`,
   Python: `import os
 from spool import Client, Task, Worker
 client = Client()
 worker = Worker(os.environ["QUEUE"])
-${recipeOf('completed_tasks_of')}
+${recipeOf('python', 'completed_tasks_of')}
 @worker.handler("sum")
 def add(task: Task[Any]) -> object:
     return sum(completed["result"] for completed in completed_tasks_of(task))

@@ -11,7 +11,7 @@ import { FaultyProxy } from '../conformance/src/proxy.js';
 import { Transcript } from '../conformance/src/transcript.js';
 import { buildTimeoutMs } from './java/maven.js';
 import { setUpProcesses } from './java/processes.js';
-import { languages, tabOf } from './support/guide-workers.js';
+import { exampleOf, languages } from './support/guide-workers.js';
 
 const queue = 'webhooks';
 const refusalMs = 4_000;
@@ -19,7 +19,7 @@ const numbers = (count: number): number[] => Array.from({ length: count }, (_, i
 const threadIds = ['acme', 'globex'].flatMap((customer) => numbers(3).map((one) => `${customer}-${one}`));
 
 const workerOf = (language: string): string =>
-  tabOf('priorities-and-limits', 'Pause a customer from a handler', language) +
+  exampleOf('priorities-and-limits', 'Pause a customer from a handler', language) +
   (language === 'TypeScript'
     ? `await new Worker({ client: spool, queue: '${queue}', handlers: deliver, concurrency: 4, logger: console }).start();`
     : '');

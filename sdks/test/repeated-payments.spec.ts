@@ -10,11 +10,11 @@ import { forAllTests } from '@spool/test-bed/support/spool.js';
 import { Installation } from '../conformance/src/installation.js';
 import { buildTimeoutMs } from './java/maven.js';
 import { setUpProcesses } from './java/processes.js';
-import { languages, tabOf } from './support/guide-workers.js';
+import { exampleOf, languages } from './support/guide-workers.js';
 
 /** The guide's worker that calls a bank, for two queues. */
 const workersOf = (language: string): Record<string, string> => {
-  const code = tabOf('workers', 'A handler that calls another service', language);
+  const code = exampleOf('workers', 'A handler that calls another service', language);
   const imports = language === 'TypeScript' ? "import { NonRetryableError } from 'spool/client';\n" : '';
   return Object.fromEntries(
     ['transfers', 'parked'].map((queue) => [

@@ -25,7 +25,8 @@ const database = forAllTests(
   () => startShopServer(shopKinds[0]),
   (server) => server.close(),
 );
-const pages = ['docs/guides/spring-boot.md', 'docs/specification/java.md'];
+const guide = 'docs/guides/spring-boot.md';
+const additions = 'examples/spring-shop/additions';
 const read = (file: string) => readFileSync(inRepository(file), 'utf8');
 
 const pomOf = (version: string) => {
@@ -57,9 +58,12 @@ const writeProject = (folder: string, version: string) => {
     writeFileSync(path.join(folder, file), content);
   };
   const classes = [
-    // java-client.spec.ts runs the other Java blocks of the specification.
-    ...pages.flatMap(codeBlocksOf).flatMap(({ code }) => (code.startsWith('package shop;') ? code : [])),
-    ...readdirSync(inRepository('sdks/test/java/shop')).map((file) => read(`sdks/test/java/shop/${file}`)),
+    ...codeBlocksOf(guide).flatMap(({ language, code }) => (language === 'java' ? code : [])),
+    ...[additions, 'sdks/test/java/shop'].flatMap((sources) =>
+      readdirSync(inRepository(sources))
+        .filter((file) => file.endsWith('.java'))
+        .map((file) => read(`${sources}/${file}`)),
+    ),
   ];
   for (const code of classes)
     save(
@@ -68,11 +72,9 @@ const writeProject = (folder: string, version: string) => {
         ? code.replace('data.jpa.test.autoconfigure', 'test.autoconfigure.orm.jpa')
         : code,
     );
-  for (const file of ['application.properties', 'application.yaml', 'schema.sql'])
-    save(
-      `src/main/resources/${file}`,
-      pages.map((page) => codeOf(page, path.extname(file).slice(1))).join('\n'),
-    );
+  for (const kind of ['properties', 'yaml'])
+    save(`src/main/resources/application.${kind}`, codeOf(guide, kind));
+  save('src/main/resources/schema.sql', codeOf(guide, 'sql') + read(`${additions}/schema.sql`));
   save('pom.xml', pomOf(version));
 };
 

@@ -39,8 +39,8 @@ describe('The guide to Spring Boot', () => {
     const { properties } = JSON.parse(
       read('sdks/java/spool-spring-boot-starter/target/classes/META-INF/spring-configuration-metadata.json'),
     );
-    const rows = read('docs/specification/java.md')
-      .split('### Properties')[1]
+    const rows = read(guide)
+      .split('## Properties')[1]
       .split('\n#')[0]
       .matchAll(/^\| `(.+?)` +\| (?:`(.+?)`)?/gm);
 

@@ -240,9 +240,7 @@ def test_is_not_live_with_a_frozen_child(start, occupy, health, until, tmp_path)
 
 @pytest.mark.parametrize("kind", ["def", "async def"])
 def test_sentry_gets_each_death_once_with_its_own_user(start, server, client, queue, until, kind):
-    docs = Path(__file__).parents[3] / "docs"
-    pages = [docs / "guides/python.md", docs / "specification/python.md"]
-    guide = "".join(page.read_text("utf-8") for page in pages)
+    guide = (Path(__file__).parents[3] / "docs/guides/python.md").read_text("utf-8")
     shown = [code for code in re.findall(r"```python\n(.*?)```", guide, re.S) if "sentry" in code]
     handler = f"@worker.default_handler\n{kind} fail(task):\n    a = task.payload\n    1 / 0"
     dsn = f"{server.url.replace('//', '//key@')}/1"

@@ -75,7 +75,7 @@ def render(number):
 def test_the_pool_of_the_guide_survives_a_signal_to_the_group(
     start, tmp_path, client, queue, number
 ):
-    guide = (Path(__file__).parents[3] / "docs/specification/python.md").read_text("utf-8")
+    guide = (Path(__file__).parents[3] / "docs/guides/python.md").read_text("utf-8")
     [shown] = [code for code in re.findall(r"```python\n(.*?)```", guide, re.S) if "Pool" in code]
     (tmp_path / "shop.py").write_text(POOLED.format(shown=f"from spool import Task\n{shown}"))
     task = client.enqueue(queue, NewTask(7, type="render"))

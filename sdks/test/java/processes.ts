@@ -28,6 +28,8 @@ export const setUpProcesses = () => {
       });
     return {
       end,
+      /** Waits until the process ends by itself, and returns its output. */
+      ended: () => closed.then(() => output),
       until: untilTrue,
       untilPrinted: (text: string) => untilTrue(text, () => output.includes(text)),
     };

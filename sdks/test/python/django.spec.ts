@@ -12,7 +12,6 @@ import { forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { buildTimeoutMs, run } from '../java/maven.js';
 import { setUpProcesses } from '../java/processes.js';
 import { lastRelease, unpack } from '../support/releases.js';
-import { specification } from './guide.js';
 import { inVenv, pythonEnvironment, pythonRoot } from './venv.js';
 
 beforeAll(pythonEnvironment, buildTimeoutMs);
@@ -20,10 +19,10 @@ const start = setUpProcesses();
 const example = inRepository('examples/django-shop');
 const checks = `${pythonRoot}/tests/django_project`;
 const manage = [inVenv('python'), `${example}/manage.py`] as const;
-const blocks = [
-  ...codeBlocksOf('docs/guides/django.md'),
-  ...codeBlocksOf(specification).filter(({ code }) => code.includes('from shop.')),
-].map(({ code }) => code);
+// outbox.spec.ts runs the code for a project without the app.
+const blocks = codeBlocksOf('docs/guides/django.md')
+  .map(({ code }) => code)
+  .filter((code) => !/spool\.outbox\.django|django\.setup/.test(code));
 const isCommand = (code: string) => code.startsWith('python manage.py');
 
 const expectTestsToPass = async (spool: { url: string; apiKey: string }, variables: object) => {

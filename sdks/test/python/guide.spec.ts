@@ -43,14 +43,14 @@ beforeAll(async () => {
     clone(),
     codeBlocksOf('docs/install.md').find(({ code }) => code.includes('pip install ./sdks')).code,
   );
-  await writeFile(`${project()}/orders.py`, shown('__main__'));
+  await writeFile(`${project()}/orders.py`, shown('def place(client'));
 }, buildTimeoutMs);
 
 describe('The guide to Python', () => {
   it('has programs that run with only the wheel installed', async () => {
     const program = [
-      ...['__main__', 'enqueue_join', 'def buy', 'def pack', 'def label'].map(shown),
-      ...['def remind', 'paid.add', 'client.declare(declarations)'].map(shown),
+      ...['def place(client', 'type="mail"', 'def buy', 'def pack', 'def label'].map(shown),
+      ...['paid: set', 'paid.add', 'client.declare(declarations)'].map(shown),
       `import asyncio, importlib.resources, spool.outbox
 assert "/.venv/" in spool.__file__
 assert importlib.resources.files("spool").joinpath("py.typed").is_file()
@@ -59,8 +59,8 @@ assert client.delete_schedule(NIGHTLY.name)
 with worker:
     assert client.enqueue_and_wait(REMIND.queue, REMIND.task(order), timeout=30) == "Already paid"
     print(asyncio.run(buy(AsyncClient(), order)))
-    for step in steps:
-        client.enqueue_and_wait("orders", step, timeout=30)`,
+    for step in ["pack", "label"]:
+        client.enqueue_and_wait("orders", NewTask(order, type=step), timeout=30)`,
     ];
     await writeFile(`${project()}/everything.py`, program.join('\n'));
     expect(await shell(project(), 'python everything.py')).toBe(codeOf(guide, 'text').repeat(2));

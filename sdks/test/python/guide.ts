@@ -1,8 +1,7 @@
 import { codeBlocksOf } from '@spool/test-bed/support/manual.js';
 
 export const guide = 'docs/guides/python.md';
-export const specification = 'docs/specification/python.md';
-const pages = [guide, 'docs/guides/fastapi.md', specification];
+const pages = [guide, 'docs/guides/fastapi.md', 'docs/guides/django.md'];
 
 /** The only block of these pages that contains a text. */
 export const shown = (text: string): string => {

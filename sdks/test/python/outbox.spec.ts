@@ -24,9 +24,6 @@ const pytest = [inVenv('pytest'), '-q', '--tb=short', '-p', 'no:cacheprovider'];
 describe('The shop on FastAPI', () => {
   it('is shown in the guide, and passes its own test without a server', async () => {
     expect(shown('FastAPI(')).toBe(await readFile(`${example}/shop.py`, 'utf8'));
-    expect(shown('FastAPI(').split('\n')).toEqual(
-      expect.arrayContaining(shown('SQLAlchemyOutbox(metadata)\n\n').split('\n')),
-    );
     expect(shown('TestClient(')).toBe(await readFile(`${example}/test_shop.py`, 'utf8'));
     expect(await run(example, pytest)).toContain('1 passed');
   });

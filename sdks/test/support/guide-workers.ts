@@ -3,18 +3,28 @@ import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { inRepository } from '@spool/test-bed/support/manual.js';
+import { type CodeBlock, codeBlocksOf, inRepository } from '@spool/test-bed/support/manual.js';
 import { transform } from '@swc/core';
 import { builtJava, classpathOf, quickStart, run } from '../java/maven.js';
 import { inVenv, pythonEnvironment } from '../python/venv.js';
 
-/** The code of one language below a heading of a guide. */
-export const tabOf = (guide: string, heading: string, language: string): string => {
-  const code = new RegExp(`^## ${heading}$.*?^#{3,4} ${language}\n\n\`{3}\\w+\n(.*?)^\`{3}$`, 'ms').exec(
-    readFileSync(inRepository(`docs/guides/${guide}.md`), 'utf8'),
+const read = (page: string) => readFileSync(inRepository(page), 'utf8');
+
+/** The first example below a heading. TypeScript's is in the feature's guide, and the others are in their language's. */
+export const exampleOf = (guide: string, heading: string, language: string): string => {
+  const name = language.toLowerCase();
+  const [page, fence] = language === 'TypeScript' ? [guide, 'ts'] : [name, name];
+  const code = new RegExp(`^##+ ${heading}$.*?^\`{3}${fence}\n(.*?)^\`{3}$`, 'ms').exec(
+    read(`docs/guides/${page}.md`),
   )?.[1];
-  if (code === undefined) throw new Error(`The guide has no handler in ${language}.`);
+  if (code === undefined) throw new Error(`${page}.md has no example in ${language} below "${heading}".`);
   return code;
+};
+
+/** Each recipe at the end of a language's guide has a test of its own. */
+export const blocksBeforeRecipes = (page: string): CodeBlock[] => {
+  const [, recipes = ''] = read(page).split('\n## Recipes\n');
+  return codeBlocksOf(page).filter(({ code }) => !recipes.includes(code));
 };
 
 interface Language {
@@ -45,9 +55,14 @@ const java: Language = {
   language: 'Java',
   build: async (folder, programs) => {
     await builtJava();
-    const imports = ['dev.spool.client', 'java.net', 'java.net.http', 'java.time'].map(
-      (name) => `import ${name}.*;`,
-    );
+    const imports = [
+      'dev.spool.client',
+      'java.net',
+      'java.net.http',
+      'java.time',
+      'java.util',
+      'java.util.stream',
+    ].map((name) => `import ${name}.*;`);
     const classes = Object.entries(programs).map(
       ([name, source]) => `class ${name} { public static void main(String[] args) {\n${source}} }`,
     );

@@ -27,6 +27,10 @@ class Codec(Protocol):
 
         Raise ValueError if the text can never fit: the task then dies at once. After any other
         exception, the task is retried.
+
+        A worker passes the handler's annotation with the constraints in `Annotated`. If your codec
+        cannot read such an annotation, the worker calls it again with the plain type, and checks no
+        constraints.
         """
 
 
@@ -37,6 +41,38 @@ class JsonCodec:
     ignores fields that a class does not have, and writes Django's lazy strings. A fraction without
     an annotation becomes a Decimal. In a field of the type Any, it becomes a float if its value
     survives that.
+
+    Writing:
+
+    - The JSON of a model has the serialization aliases as field names. A dataclass is written with
+      its aliases only if it has a serializer.
+    - A Decimal is written as a number, unless its field has a serializer.
+    - A set is written in sorted order.
+    - Django's lazy strings are translated into the language that is active when you enqueue.
+    - The codec refuses NaN and infinity. It also refuses a `SecretStr` without a serializer, which
+      would arrive as asterisks.
+    - A model, a dataclass and a NamedTuple bring their serializers with them. For another value,
+      such as the dict of a TypedDict, the client takes the annotation from the `TaskDefinition`.
+      The worker takes that of a result from the handler's return annotation.
+
+    Reading:
+
+    - The codec accepts the validation aliases too, and both names of a dataclass's field.
+    - An int is always exact. A fraction becomes a Decimal under the annotation `Decimal`, also in a
+      union such as `Decimal | float`, in either order. It becomes a float under `float`. A
+      validator that runs before its field sees a number in the same class.
+    - Outside pydantic's models, a string stays a string in a union with `str`, such as `datetime |
+      str`.
+    - The `metadata` of a plain dataclass's fields is ignored, so put pydantic's settings in
+      `Annotated`.
+    - A validator without a serializer gets what the client has written. So it must leave an already
+      converted value unchanged.
+    - If a validator raises ValueError, the task dies. After another exception, such as TypeError,
+      the attempt fails and the task is retried.
+
+    For example, take a dataclass with the field `Annotated[Decimal, BeforeValidator(from_cents),
+    PlainSerializer(to_cents)]`. The client writes 20 euros as `2000`, and the handler gets 20
+    euros.
     """
 
     def encode(self, value: object, /) -> str:

@@ -9,10 +9,19 @@ from ._types import Duration
 class SpoolError(Exception):
     """A call to Spool failed.
 
+    The library adds these codes to Spool's:
+
+    - `unreachable` or `timeout`: Spool did not respond.
+    - `unexpected_answer`: Something other than Spool responded, such as a gateway.
+    - `wait_timeout`: The task that you waited for has not ended in time.
+    - `task_failed`: The task that you waited for died or was cancelled.
+    - `invalid_result`: The task or request succeeded, but its result is missing or does not fit
+      your class.
+    - `invalid_signature`: See `verify_push`.
+    - `handlers_stuck`: See `Worker.problem`.
+
     Attributes:
-        code: Spool's error code, such as `queue_not_found`. The library adds `unreachable`,
-            `timeout`, `unexpected_answer` for a response that is not Spool's, `wait_timeout`,
-            `task_failed`, `invalid_result`, `invalid_signature` and `handlers_stuck`.
+        code: Spool's error code, such as `queue_not_found`, or one of the library.
         status: The HTTP status of the failure.
         task_id: The task that you waited for, or the earlier task of a `dedup_conflict`.
         retry_after: The pause in seconds that the response asked for.

@@ -81,6 +81,10 @@ class Task(TaskView[P_co]):
         The lease is lost or about to end, or a stopping worker has waited long enough. An async
         handler also gets `asyncio.CancelledError`. A handler that has learnt of the cancellation
         does not complete its task, whatever it returns.
+
+        A cancelled handler counts as running until its functions in `asyncio.to_thread` have
+        returned. The worker does not wait for calls in process pools, in AnyIO's threads or in
+        FastAPI's `run_in_threadpool`, or for a call that your own timeout has abandoned.
         """
         return self._attempt.cancellation.check()
 

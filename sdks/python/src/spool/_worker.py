@@ -46,6 +46,16 @@ class Worker:
     threads. Async handlers run on the event loop of `async with`, or else on one that the workers
     of the process share. Keepalives come from a thread that runs no handler.
 
+    A blocking async handler therefore keeps its lease, but delays its event loop.
+
+    The logger `spool` warns once a minute of handlers that an outage has stopped and of lost log
+    lines, and logs the other affected tasks at the level DEBUG. The error of a death includes the
+    exception, and is written in the context of the failed attempt. The lines for an attempt have
+    the attributes `spool_task_id`, `spool_queue`, `spool_type`, `spool_thread_id`, `spool_attempt`,
+    `spool_max_attempts` and `spool_tags`, but not the payload.
+
+    A worker that starts inside a span of OpenTelemetry does not join that span's trace.
+
     Args:
         queue: The name of the queue.
         client: Gives the address, the key and the codec. Without it, the worker reads SPOOL_URL
@@ -95,6 +105,25 @@ class Worker:
 
         The handler takes a `Task[YourPayload]`, and what it returns becomes the result. Tasks that
         have no handler stay in the queue.
+
+        Some returned values have rules of their own:
+
+        - The worker waits for an awaitable or a `Future`, but not for a future of another event
+          loop.
+        - The worker waits for the futures and coroutines in a list, a tuple or a set, and stores
+          their values. A failed one fails the attempt, and one that the handler has cancelled gives
+          None. The futures in a dict count only if the result has nothing but futures.
+        - An exception fails the attempt. So does a response of httpx, requests, aiohttp, urllib3 or
+          `http.client` whose status is not 2xx, 303 or 304.
+        - A generator or a function is not run. The task completes with a `resultError`, unless the
+          codec can encode the value.
+
+        Registering a generator function raises TypeError. If a decorator with `functools.wraps`
+        hides that function and nothing advances its generator, the attempt fails.
+
+        The payload class must exist when the worker starts, or the start raises TypeError, unless a
+        definition names the class. Other annotations may use names that you import under
+        `TYPE_CHECKING`.
         """
         if callable(type):
             raise TypeError('Name the type of the tasks, as in @worker.handler("send-invoice").')
@@ -174,6 +203,15 @@ class Worker:
         """Works until SIGTERM, SIGINT or `stop`, and returns what `stop` does.
 
         Call it on the main thread. A second signal cancels the handlers at once.
+
+        A worker with `declare` waits through an outage of Spool until it can apply the
+        declarations.
+
+        A child of `multiprocessing` imports your main module again with the start methods `spawn`
+        and `forkserver`, which is the default on Linux. There, this call logs a warning and
+        returns, and the code after it runs. So put the call and any other start under `if __name__
+        == "__main__":`. A forked child ends on SIGTERM or SIGINT, unless it inherits a signal
+        handler of your application, such as that of uvicorn.
         """
         if _is_imported_by_multiprocessing():
             logger.warning(
@@ -202,6 +240,14 @@ class Worker:
         After the timeout, it cancels the remaining handlers and waits up to 3 more seconds. The
         task of a handler that then raises is released. The lease of a handler that does not end is
         left to expire. In one of the worker's own handlers, the call returns False at once.
+
+        The task of a handler that has learnt of the cancellation is released too, whatever the
+        handler returns. A handler learns of it through `CancelledError`, `task.cancelled` or
+        `task.on_cancel`. A handler that has not learnt of it completes its task.
+
+        `atexit.register(worker.stop)` works, but not after an unhandled SIGTERM. Do not use
+        `atexit` if your handlers use the pools of `concurrent.futures`, as Django's async ORM does,
+        because Python closes those pools first.
 
         Returns:
             Whether all handlers have ended and no outcome is still waiting to be reported.

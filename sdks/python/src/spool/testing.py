@@ -3,6 +3,9 @@
 A fake records enqueues, and runs a handler when you ask for it. Tasks pass the same checks and
 codec as with a real client. A fake does not order, delay, retry or deduplicate tasks. But after
 a `PauseLimitKeyError`, a wait runs a task of that limit key only when the pause has ended.
+
+A fake supports every method of the client except `request`. It does not check the settings of
+queues and schedules.
 """
 
 from collections.abc import Callable
@@ -82,6 +85,10 @@ class FakeClient(_Fake, Client):
 
         The task can also be a schedule, or come from `enqueued`, `outbox_rows` or `follow_ups`.
         Raises what the handler raises, except the `CancelledError` of a cancellation.
+
+        With a worker, the run includes its middleware. If the task comes from `enqueued`,
+        `get_task` then shows the outcome. The call runs a task at once, even if its limit key is
+        paused.
 
         Args:
             attempt: The number of the attempt. The default is 1.

@@ -15,6 +15,13 @@ from .health import WORKER_FAILED, HealthServer
 from .processes import Parent, Supervisor
 
 _LIMITS = {"processes": 256, "concurrency": 10_000, "health_port": 65_535}
+_PROCESSES_HELP = (
+    "run the workers in N processes, up to 256, but not on Windows. Each child imports your "
+    "application afresh. The parent forwards signals, and replaces a child that exits. If a child "
+    "cannot start, the parent stops the others and exits with an error. If the parent is killed, "
+    "the children stop as on SIGTERM. At a normal stop, the parent kills a child that no longer "
+    "responds, or that is still running 10 seconds after a second signal."
+)
 
 
 class StartError(Exception):
@@ -23,7 +30,7 @@ class StartError(Exception):
 
 def add_options(parser: argparse.ArgumentParser) -> None:
     add = parser.add_argument
-    add("--processes", type=int, default=1, metavar="N", help="run the workers in N processes")
+    add("--processes", type=int, default=1, metavar="N", help=_PROCESSES_HELP)
     add("--concurrency", type=int, metavar="N", help="handlers at once, per worker and process")
     add("--health-port", type=int, metavar="PORT", help="serve /health/live and /health/ready")
     add("--health-host", default="0.0.0.0", metavar="HOST", help="by default %(default)s")
@@ -32,7 +39,11 @@ def add_options(parser: argparse.ArgumentParser) -> None:
 def serve(
     load: Callable[[], Sequence[Worker]], modules: Sequence[str], options: argparse.Namespace
 ) -> None:
-    """`modules` names the modules of the workers, whose packages log at the level INFO."""
+    """`modules` names the modules of the workers, whose packages log at the level INFO.
+
+    That applies only if the program has set up no logging. The log then goes to standard error.
+    Other libraries stay at WARNING, because some log URLs with their tokens.
+    """
     for name, most in _LIMITS.items():
         if (value := getattr(options, name)) is not None and not 1 <= value <= most:
             raise StartError(

@@ -25,6 +25,11 @@ class RealSpool:
 
     The block begins by applying the workers' declarations and creating their queues. It ends by
     deleting the new tasks, open joins and declared schedules. The key needs all scopes.
+
+    With `outbox=outbox.rows(engine)`, `drain` also sends the rows of that outbox.
+
+    To watch a running task, start the worker yourself in a `with worker:` block. In an async test,
+    use `async with worker:` and `await asyncio.to_thread(spool.drain)`.
     """
 
     def __init__(self, client: Client, *workers: Worker, outbox: OutboxRows | None = None) -> None:
@@ -77,6 +82,8 @@ class RealSpool:
         """Relays the outbox and runs the workers, until their queues have no work left.
 
         It waits for retries, but not for a task that is first due after the timeout.
+
+        The work includes follow-ups and joins.
 
         Raises:
             TimeoutError: Its message lists the tasks that are left.

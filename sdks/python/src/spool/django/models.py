@@ -18,7 +18,11 @@ class ThreadIdField(_TextField):
 
 
 class OutboxRow(models.Model):
-    """A task that the relay has not sent yet. Write rows only with `outbox.enqueue`."""
+    """A task that the relay has not sent yet. Write rows only with `outbox.enqueue`.
+
+    The app's migration creates the table, but keeps an existing table and its rows. Reversing the
+    migration leaves the table in place.
+    """
 
     id: models.BigAutoField[int, int] = models.BigAutoField(primary_key=True)
     queue: models.CharField[str, str] = models.CharField(max_length=100)

@@ -36,7 +36,12 @@ def fake_spool() -> Iterator[FakeClient]:
 
 @contextmanager
 def real_spool(url: str, api_key: str) -> Iterator[RealSpool]:
-    """Gives a `RealSpool` with the project's workers, codec and outbox."""
+    """Gives a `RealSpool` with the project's workers, codec and outbox.
+
+    With SQLite, it limits each worker to one handler at a time. If several workers write at once,
+    or your test writes while a worker runs, test on the kind of database server that you use in
+    production.
+    """
     if not url or not api_key:
         raise ValueError("real_spool needs the url and the api_key of a Spool for tests.")
     settings = replace(read_settings(), url=url, api_key=api_key)

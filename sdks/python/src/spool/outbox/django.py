@@ -26,7 +26,10 @@ __all__ = ["CreateOutboxTable", "DjangoOutbox"]
 
 
 class DjangoOutbox:
-    """Writes tasks into the database with the alias `using`."""
+    """Writes tasks into the database with the alias `using`.
+
+    Pass the same alias to `atomic`.
+    """
 
     def __init__(
         self,

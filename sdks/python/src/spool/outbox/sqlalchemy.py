@@ -33,7 +33,11 @@ _S = TypeVar("_S", bound=Session)
 
 
 class SQLAlchemyOutbox:
-    """Adds its `table` to the metadata, where `create_all` and Alembic find it."""
+    """Adds its `table` to the metadata, where `create_all` and Alembic find it.
+
+    The methods take a `Session` or a `Connection`. If a session spans several databases, pass its
+    connection for the outbox's database instead.
+    """
 
     def __init__(
         self, metadata: sa.MetaData, *, table: str = DEFAULT_TABLE, codec: Codec | None = None
@@ -127,7 +131,10 @@ class SQLAlchemyOutbox:
         await self.enqueue_async(session, defined_queue(task), task)
 
     def rows(self, database: sa.Engine | sa.Connection | Session) -> OutboxRows:
-        """For `spool.testing`. Only with an engine are the relayed rows deleted with a commit."""
+        """For `spool.testing`. Only with an engine are the relayed rows deleted with a commit.
+
+        Pass a synchronous engine or session.
+        """
         if not isinstance(database, sa.Engine | sa.Connection | Session):
             raise TypeError("rows needs a synchronous Engine, Connection or Session.")
 

@@ -22,7 +22,12 @@ public interface Codec {
    */
   @Nullable Object decode(String json, Type type);
 
-  /** The default codec: Jackson 3 if it is on the class path, and otherwise Jackson 2. */
+  /**
+   * The default codec: Jackson 3 if it is on the class path, and otherwise Jackson 2.
+   *
+   * <p>With any mapper, {@link Jackson3Codec} and {@link Jackson2Codec} refuse to read a decimal
+   * such as {@code 19.90} or {@code 19.0} into an {@code int} or a {@code long}.
+   */
   static Codec detect() {
     if (ClassPath.has("tools.jackson.databind.ObjectMapper")) {
       return new Jackson3Codec();

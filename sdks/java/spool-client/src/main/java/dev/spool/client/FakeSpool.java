@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * handlers, and waiting for a task runs the registered handler once.
  *
  * <p>After a {@link PauseLimitKeyException}, a task with a {@code limitKey} is enqueued again and
- * has used no attempt. Waiting for that task throws with the code {@code wait_timeout}.
+ * has used no attempt. The fake holds back no other task. Waiting for that task throws with the
+ * code {@code wait_timeout}.
  *
  * <p>If you interrupt your thread before a run, the handler is cancelled as by a worker's stop.
  *

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If the task has no {@code limitKey}, or if Spool refuses the pause, the attempt fails as with
  * a {@link RetryAfterException}, and the worker logs a warning.
+ *
+ * <p>The task keeps its slot in the worker and its lease until Spool has answered.
  */
 public class PauseLimitKeyException extends RetryAfterException {
   private static final long serialVersionUID = 1;

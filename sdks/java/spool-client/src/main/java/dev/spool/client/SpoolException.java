@@ -26,10 +26,19 @@ public class SpoolException extends RuntimeException {
   }
 
   /**
-   * Spool's error code, such as {@code queue_not_found}. The library adds {@code unreachable},
-   * {@code timeout}, {@code unexpected_answer} for a response that is not Spool's, {@code
-   * interrupted}, {@code wait_timeout}, {@code task_failed}, {@code invalid_result}, {@code
-   * invalid_signature} and {@code handlers_stuck}.
+   * Spool's error code, such as {@code queue_not_found}, or one that the library adds.
+   *
+   * <ul>
+   *   <li>{@code unreachable} or {@code timeout}: Spool did not respond.
+   *   <li>{@code unexpected_answer}: Something other than Spool responded, such as a gateway.
+   *   <li>{@code interrupted}: Your thread was interrupted. Its interrupt flag stays set.
+   *   <li>{@code wait_timeout}: The task that you waited for has not ended in time.
+   *   <li>{@code task_failed}: The task that you waited for died or was cancelled.
+   *   <li>{@code invalid_result}: The task or request succeeded, but its result is missing or does
+   *       not fit your class.
+   *   <li>{@code invalid_signature}: See {@link PushVerifier}.
+   *   <li>{@code handlers_stuck}: See {@link SpoolWorker#problem}.
+   * </ul>
    */
   public String code() {
     return code;

@@ -17,6 +17,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the tasks of one queue, and keeps the JVM alive until it has stopped. Create one with {@link
  * SpoolClient#worker}.
+ *
+ * <p>Besides failures and outages, the log records the worker's start and stop, and every
+ * interrupted handler. The lines for a failed attempt and for a death have the MDC and the Sentry
+ * scopes as they were when the handler threw. The worker adds the task's {@code id}, {@code queue},
+ * {@code type}, {@code threadId}, {@code attempt} and {@code maxAttempts} to the MDC, with the
+ * prefix {@code spool.task.}. It does not log the payload, but the message of an exception can
+ * quote a value.
  */
 public abstract class SpoolWorker implements AutoCloseable {
   /** A worker passes through these states once. */
@@ -73,6 +80,17 @@ public abstract class SpoolWorker implements AutoCloseable {
    * Takes no more tasks, and lets the handlers finish. After the timeout, it cancels the remaining
    * handlers and waits up to 3 more seconds. The task of a handler that then throws, or has noticed
    * its cancellation, is released. The lease of a handler that does not end is left to expire.
+   *
+   * <p>A handler notices its cancellation through {@link Task#isCancelled}, {@link Task#onCancel},
+   * an {@code InterruptedException} or the interrupt flag. So a handler loses nothing if it catches
+   * the {@code InterruptedException} and returns. A handler that has never looked completes its
+   * task. The worker cannot tell that on a virtual thread, on a thread from your own {@link
+   * Builder#threadFactory}, or in a {@link FakeSpool}. There, every handler that returns after its
+   * interrupt counts as unfinished.
+   *
+   * <p>The interrupt does not reach the work behind a {@code Future} that the handler has already
+   * returned. That future decides the outcome, unless its work has seen {@link Task#isCancelled}
+   * return true, or the handler has used {@link Task#onCancel}.
    *
    * @return whether all handlers have ended and no outcome is still waiting to be reported
    */
@@ -209,6 +227,9 @@ public abstract class SpoolWorker implements AutoCloseable {
     /**
      * Starts the worker and returns at once. If Spool is away or refuses the worker, the worker
      * logs the cause and keeps trying.
+     *
+     * <p>The worker checks that Jackson can create each payload class, and the classes of its
+     * fields and elements. It does not check the subclasses of a polymorphic type.
      */
     public SpoolWorker start() {
       if (others == null) {

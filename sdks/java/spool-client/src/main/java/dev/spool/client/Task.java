@@ -32,6 +32,9 @@ public final class Task<P> extends TaskView<P> {
    * worker has waited long enough. The worker also interrupts the handler. A handler that has
    * learnt of the cancellation, from this method, from {@link #onCancel} or from the interrupt,
    * does not complete its task, whatever it returns.
+   *
+   * <p>A lease counts as about to end shortly before the queue's {@code maxRunMs}, and when Spool
+   * is unreachable and only a fifth of the lease is left.
    */
   public boolean isCancelled() {
     return attempt.cancellation.isNoticed();

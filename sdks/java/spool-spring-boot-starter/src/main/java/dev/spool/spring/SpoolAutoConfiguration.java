@@ -33,6 +33,27 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 /**
  * Configures Spool. An application's own {@link SpoolClient}, {@link Codec} or {@link PushVerifier}
  * bean takes precedence.
+ *
+ * <p>Every worker uses the beans of the types {@link dev.spool.client.Middleware}, {@link
+ * dev.spool.client.WorkerListener} and {@link SpoolWorkerCustomizer}, sorted by {@code @Order}.
+ * Middleware runs outside the handler's transaction. When the application stops, the {@code
+ * DataSource} closes only after the workers have stopped.
+ *
+ * <p>With {@code spool.declare}, a property under {@code spool.queues} wins over a {@link
+ * dev.spool.client.Declarations} bean that declares the same setting. An unknown {@code spool.*}
+ * property then keeps the application from starting. Without {@code spool.declare}, the starter
+ * only warns of it. If a handler's queue does not exist, the application starts, and the worker
+ * logs a warning and waits for the queue.
+ *
+ * <p>The health indicator {@code spool} never calls Spool itself, so it is {@code UNKNOWN} in an
+ * application that runs neither a worker nor a relay. For a relay, its last round counts. The
+ * indicator waits up to half a second for the details about blocked threads. The meters that
+ * describe the outbox table are NaN if the query for them fails or is slow.
+ *
+ * <p>If you define your own {@link SpoolClient} bean, pass the {@link
+ * dev.spool.client.EnqueueObserver} bean to the method {@code enqueueObserver} of its builder, so
+ * that enqueues are observed. A {@link dev.spool.client.PauseLimitKeyException} sets no error on
+ * the observation of a task that has a {@code limitKey}.
  */
 @AutoConfiguration(
     afterName = {

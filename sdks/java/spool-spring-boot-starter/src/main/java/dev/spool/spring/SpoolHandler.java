@@ -22,7 +22,8 @@ import java.lang.annotation.Target;
  * completed. Set {@code rollbackFor = Exception.class}, or {@code rollbackOn} in Jakarta's
  * annotation, because Spring otherwise commits after an {@code InterruptedException}. The
  * application does not start if a handler method would commit after an interrupt, unless its {@code
- * noRollbackFor} asks for that.
+ * noRollbackFor} asks for that. That is the case if the method declares {@code
+ * InterruptedException}, {@code IOException} or {@code Exception}, and has no rollback rule for it.
  *
  * <p>The application does not start if two handlers have the same queue and type. Nor does it start
  * if a handler method is static, is {@code @Async}, returns a future or a publisher, or cannot be

@@ -3,7 +3,15 @@ package dev.spool.spring;
 import dev.spool.client.NewTask;
 import java.util.List;
 
-/** Enqueues tasks in the current transaction. The bean needs {@code spool.outbox.enabled=true}. */
+/**
+ * Enqueues tasks in the current transaction. The bean needs {@code spool.outbox.enabled=true}.
+ *
+ * <p>The outbox warns when it writes to a database that its relay does not read, as with a routing
+ * data source. It cannot detect routing between PostgreSQL schemas.
+ *
+ * <p>In a test without Spring, pass the {@code enqueue} method of a {@link
+ * dev.spool.client.FakeSpool} wherever an outbox is needed, as {@code spool::enqueue}.
+ */
 @FunctionalInterface
 public interface SpoolOutbox {
   /**
@@ -37,6 +45,9 @@ public interface SpoolOutbox {
    * Writes any number of tasks in their order, by the rules of {@link #enqueue(String, NewTask)}.
    * The starter's bean checks all tasks before it writes any, and uses one statement for up to
    * 1,000 of them.
+   *
+   * <p>A statement also ends at about 4 MiB. The exception for an invalid task names the task's
+   * index.
    */
   default void enqueueBatch(String queue, List<NewTask> tasks) {
     tasks.forEach(task -> enqueue(queue, task));

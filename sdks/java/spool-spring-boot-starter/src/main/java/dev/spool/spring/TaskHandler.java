@@ -9,6 +9,9 @@ import dev.spool.client.TaskDefinition;
  * A bean that gives a {@link TaskDefinition} its handler. Unlike with {@link SpoolHandler}, the
  * compiler checks that both have the same payload. The payload is always validated as with
  * {@code @Valid}.
+ *
+ * <p>An example is {@code TaskHandler.of(Tasks.REMIND, reminders::send)}, where {@code reminders}
+ * is an injected service.
  */
 public final class TaskHandler<P> {
   final TaskDefinition<P> definition;

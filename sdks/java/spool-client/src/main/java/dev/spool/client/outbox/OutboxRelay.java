@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A daemon thread that moves committed tasks to Spool, through outages of Spool and of the
  * database. Any number of relays may run on one table, also beside {@code spool relay}.
+ *
+ * <p>The relay logs the start of an outage and each refused row as errors. It warns at its start if
+ * its key lacks the scope {@code enqueue}. Rows that are unsent at a shutdown stay in the table for
+ * the next relay.
  */
 public final class OutboxRelay implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(OutboxRelay.class.getName());
