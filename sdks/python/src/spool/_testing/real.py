@@ -1,11 +1,9 @@
 """The fixture for tests with a running Spool."""
 
-from __future__ import annotations
-
 from contextlib import ExitStack
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from time import sleep
-from typing import TYPE_CHECKING
+from typing import Self
 
 from .. import _calls, _checks
 from .._client import Client
@@ -19,9 +17,6 @@ from .._types import Duration
 from .._worker import Worker
 from ..outbox import OutboxRows
 
-if TYPE_CHECKING:
-    from typing_extensions import Self
-
 _SHOWN_TASKS = 10
 
 
@@ -30,6 +25,11 @@ class RealSpool:
 
     The block begins by applying the workers' declarations and creating their queues. It ends by
     deleting the new tasks, open joins and declared schedules. The key needs all scopes.
+
+    With `outbox=outbox.rows(engine)`, `drain` also sends the rows of that outbox.
+
+    To watch a running task, start the worker yourself in a `with worker:` block. In an async test,
+    use `async with worker:` and `await asyncio.to_thread(spool.drain)`.
     """
 
     def __init__(self, client: Client, *workers: Worker, outbox: OutboxRows | None = None) -> None:
@@ -83,13 +83,15 @@ class RealSpool:
 
         It waits for retries, but not for a task that is first due after the timeout.
 
+        The work includes follow-ups and joins.
+
         Raises:
             TimeoutError: Its message lists the tasks that are left.
         """
         if self._stack is None:
             raise RuntimeError("Call drain inside the block `with RealSpool(...)`.")
         seconds = _checks.seconds("timeout", timeout, 0, _checks.DAY)
-        end = datetime.now(timezone.utc) + timedelta(seconds=seconds)
+        end = datetime.now(UTC) + timedelta(seconds=seconds)
         # A running worker can move work to a place that one look has already passed.
         quiet_looks = 0
         while quiet_looks < 2:
@@ -106,7 +108,7 @@ class RealSpool:
                     worker._start(None)
                     stack.callback(worker.stop, 0)
             while left:
-                if datetime.now(timezone.utc) >= end:
+                if datetime.now(UTC) >= end:
                     lines = left[:_SHOWN_TASKS]
                     lines += [str(worker.problem) for worker in self._workers if worker.problem]
                     raise TimeoutError(

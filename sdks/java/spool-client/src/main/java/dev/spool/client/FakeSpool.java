@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * handlers, and waiting for a task runs the registered handler once.
  *
  * <p>After a {@link PauseLimitKeyException}, a task with a {@code limitKey} is enqueued again and
- * has used no attempt. Waiting for that task throws with the code {@code wait_timeout}.
+ * has used no attempt. The fake holds back no other task. Waiting for that task throws with the
+ * code {@code wait_timeout}.
  *
  * <p>If you interrupt your thread before a run, the handler is cancelled as by a worker's stop.
  *
@@ -214,10 +215,9 @@ public final class FakeSpool extends SpoolClient {
     var response = new Json().put("tasks", stored);
     batch
         .find("join", Json.class)
-        .ifPresent(
-            join ->
-                response.put(
-                    "join", new Json().put("id", store(queue, join.get("task", Json.class)).id())));
+        .ifPresent(join ->
+            response.put(
+                "join", new Json().put("id", store(queue, join.get("task", Json.class)).id())));
     return reader.apply(response);
   }
 
@@ -315,11 +315,10 @@ public final class FakeSpool extends SpoolClient {
       followUps =
           ending.item().has("followUps")
               ? ending.item().list("followUps", Json.class).stream()
-                  .map(
-                      next ->
-                          tasks
-                              .create(next.string("queue"), next)
-                              .put("followsFrom", attempt.task.string("id")))
+                  .map(next ->
+                      tasks
+                          .create(next.string("queue"), next)
+                          .put("followsFrom", attempt.task.string("id")))
                   .toList()
               : List.of();
     }
