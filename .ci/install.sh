@@ -83,9 +83,25 @@ install_deployment_programs() {
   export SPOOL_TEST_HELM=$bin/helm SPOOL_TEST_COMPOSE=$bin/docker-compose SPOOL_TEST_ACTIONLINT=$bin/actionlint
 }
 
+# Whether the first version that a command prints is at least this one.
+has_version() {
+  local found
+  found=$("${@:2}" 2>&1 | grep -oE '[0-9]+(\.[0-9]+)*' | sed -n 1p) || return 1
+  printf '%s\n' "$1" "$found" | sort -VC
+}
+
 install_java_and_python() {
-  { command -v javac && command -v mvn && python3 -c 'import ensurepip'; } >/dev/null 2>&1 ||
-    apt_install openjdk-17-jdk-headless maven python3-venv || fail 'Java, Maven and Python could not be installed.'
+  local maven=3.10.3 folder
+  has_version 25 javac --version && has_version 3.10 mvn --version && has_version 3.15 python3 --version &&
+    python3 -c 'import ensurepip' 2>/dev/null && return 0
+  conda_install openjdk=25.0.2 python=3.15.1 maven=3.9.16
+  folder=${bin%/bin}
+  export JAVA_HOME=$folder/lib/jvm PATH=$folder/apache-maven-$maven/bin:$bin:$PATH
+  # conda-forge has no Maven 3.10, so its Maven fetches that one.
+  [ -d "$folder/apache-maven-$maven" ] ||
+    (cd "$folder" && mvn -B dependency:unpack "-Dartifact=org.apache.maven:apache-maven:$maven:tar.gz:bin" \
+      -DoutputDirectory=. -Dproject.basedir=.) >"$temporary/install.log" 2>&1 || fail "Maven $maven could not be installed."
+  hash -r
 }
 
 install_curl_and_jq() {

@@ -8,6 +8,8 @@ const apiOverview = 'docs/reference/library-apis.md';
 
 /** Code is matched too, so that what looks like a link inside it is passed over. */
 const codeOrLink = /^ *```.*?^ *```$|`[^`\n]*`|(?<!!)\[([^\]\n]+)\]\(([^\s:#)]+)(#[^\s)]*)?\)/gms;
+/** The definition of a link, as the manual's index has them. */
+const definition = /^\[([^\]\n]+)\]: ([^\s:]+\.md)/gm;
 
 /**
  * @param {string} file
@@ -32,6 +34,7 @@ function withSiteLinks(file, linked, generated) {
   // Vite takes the path of a picture for a package unless it starts with a dot.
   return (generated.get(file) ?? read(file))
     .replaceAll(codeOrLink, replace)
+    .replaceAll(definition, (match, label, link) => replace(match, label, link).replace(/\((.+)\)$/, ': $1'))
     .replaceAll(/(?<=\b(?:src|srcset)=")(?=[\w/-]+\.\w+")/g, './');
 }
 

@@ -9,7 +9,7 @@ permissions:
 
 jobs:
   release:
-    # This image has Python, a JDK 17, Maven and Helm.
+    # This image has Helm.
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
@@ -21,6 +21,16 @@ jobs:
           node-version: 26
       - name: Take the text from the changelog
         run: node tools/package/release-notes.mjs "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" > "$RUNNER_TEMP/notes.md"
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      - name: Install Java, Maven and Python
+        run: |
+          export temporary=$RUNNER_TEMP
+          # shellcheck source=/dev/null
+          . .ci/install.sh
+          install_java_and_python
+          printf 'PATH=%s\nJAVA_HOME=%s\n' "$PATH" "$JAVA_HOME" >> "$GITHUB_ENV"
       - run: npm run package -- --all
       - name: Publish the release
         env:

@@ -18,6 +18,8 @@ const pinned = (file, pattern) => {
   if (versions.length === 0) throw new Error(`${file} has no version at ${pattern}.`);
   return versions;
 };
+const pinnedForPython = (pattern) =>
+  ['dev', 'oldest'].flatMap((name) => pinned(`sdks/python/requirements-${name}.txt`, pattern));
 const series = (versions, parts = 2) => [
   ...new Set(versions.map((version) => version.split('.').slice(0, parts).join('.'))),
 ];
@@ -34,14 +36,12 @@ const pins = {
   Bun: series(pinned('.ci/run', /^bun=(.*)/gm)),
   Deno: series(pinned('.ci/run', /^deno=(.*)/gm)),
   NestJS: series(pinned('apps/api/package.json', /"@nestjs\/core": (.*)/g)),
-  Python: series(pinned('.ci/run', /^supported_pythons=(.*)/gm)),
-  pydantic: series(pinned('sdks/python/requirements-dev.txt', /^pydantic==([^;\n]*)/gm)),
-  Django: series(pinned('sdks/python/requirements-dev.txt', /^Django==([^;\n]*)/gm)),
+  Python: series(pinned('.ci/install.sh', / python=(\S+)/g)),
+  pydantic: series(pinnedForPython(/^pydantic==(.*)/gm)),
+  Django: series(pinnedForPython(/^Django==(.*)/gm)),
   FastAPI: series(pinned('sdks/python/requirements-dev.txt', /^fastapi==([^;\n]*)/gm)),
-  Java: series(
-    [...pinned('.ci/install.sh', /openjdk-(\d+)-jdk/g), ...pinned('.ci/run', /^newest_java=(.*)/gm)],
-    1,
-  ),
+  Java: series(pinned('.ci/install.sh', /openjdk=(\S+)/g), 1),
+  Maven: series(pinned('.ci/install.sh', /local maven=(\S+)/g)),
   'Spring Boot': series(
     ['spool-spring-boot-starter', 'spring-boot-4-tests'].flatMap((module) =>
       pinned(`sdks/java/${module}/pom.xml`, /<spring-boot\.version>([^<]*)/g),
