@@ -144,7 +144,7 @@ export async function commandPage() {
   const paragraphs = [
     '# Commands',
     '<!-- `npm run docs:reference` writes this page from the help texts in apps/cli/src. -->',
-    'This page has the `--help` of every `spool` command. The [guide](command-line.md) shows the common commands, and the [specification](../specification/command-line.md) has the rules that apply to all commands.',
+    'This page has the `--help` of every `spool` command. The [guide](command-line.md) shows the common commands, and has the rules that apply to all of them.',
     '## All commands',
     program.commands.map(entryOf).join('\n'),
     '## Options of every command',

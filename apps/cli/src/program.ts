@@ -37,7 +37,7 @@ import { escapedJson, escapeText, Output, styled, type Surroundings } from './te
 const helpFooter = `
 Environment:
   SPOOL_URL       the address of Spool, instead of --url
-  SPOOL_API_KEY   the API key, instead of --api-key-file
+  SPOOL_API_KEY   the API key, instead of --api-key-file; SPOOL_API_KEY_FILE names its file
   SPOOL_PROFILE   a profile, instead of --profile
   NO_COLOR        no colours
   DATABASE_URL    the database of the server; without it, a private one in .data

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { paragraphs } from './descriptions.js';
 import { limits } from './limits.js';
 import { pageOf } from './paging.js';
 import { listQuery, noMembers, permission, route } from './route.js';
@@ -77,6 +78,9 @@ export const apiKeyRoutes = {
     permission: ['admin'],
     action: 'api-key.rotate',
     summary: 'Give an API key a new secret; only this response shows the secret',
+    description: paragraphs(
+      'During the overlap of a rotation, you can rotate the key again only with `overlapMs: 0`.',
+    ),
     params: apiKeyParams,
     query: noMembers,
     body: keyRotation,
@@ -87,6 +91,7 @@ export const apiKeyRoutes = {
     permission: ['admin'],
     action: 'api-key.delete',
     summary: 'Revoke an API key',
+    description: paragraphs('Every replica refuses the key within a second. A key cannot revoke itself.'),
     params: apiKeyParams,
     query: noMembers,
     responses: { 204: null },

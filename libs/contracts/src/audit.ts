@@ -127,9 +127,11 @@ export const auditRoutes = {
     permission: ['admin'],
     summary: 'List the audit log, newest first',
     description: paragraphs(
+      'The log has every sign-in, every change by an operator, and every change by an API key that needs the scope `operate` or `admin`. It also has pauses of limit keys by workers, exports of dead tasks, the opening and closing of breakers, changes of the database server, and lost commits. A refused call, or a call that changes nothing, has no entry. An entry commits together with its change.',
       'To see what somebody did, filter by `actor`. If several keys have the name that you give, the filter matches the 20 newest of these keys, including revoked keys.',
       'To see what happened to something, filter by `target`. If you filter by a task, the results include the operations and calls that changed or created the task. If the task’s death caused a hold, they also include the calls that ended that hold. If you filter by a queue, the results include the changes to its tasks, threads and schedules.',
       'A call that acts on several tasks writes a single entry, with the number of tasks and their ids. If an entry concerns several queues, `after.inQueues` lists them.',
+      'An entry never has a payload. If the payload of a schedule or a restart has changed, `after` has `payloadChanged: true`. The target of an action such as `limit-key.pause` is the queue, and `before` and `after` name the `limitKey`.',
     ),
     query: auditQuery,
     responses: { 200: pageOf(auditEntry) },
@@ -137,6 +139,9 @@ export const auditRoutes = {
   listActivity: route('GET', '/v1/activity', {
     permission: ['read'],
     summary: 'List the audit entries about the queues that you can access, newest first',
+    description: paragraphs(
+      'The list has the changes to your queues and to their tasks, threads and schedules, without IP addresses. An API key sees the actors only if it may read the audit log.',
+    ),
     query: activityQuery,
     responses: { 200: pageOf(auditEntry) },
   }),

@@ -81,7 +81,7 @@ export const healthProblem = z.object({
     .string()
     .optional()
     .describe(
-      'What the tasks of a `blocked-thread` wait behind, in a few words, such as "a hold in shipping".',
+      'What the tasks of a `blocked-thread` wait behind, in a few words, such as "a hold in shipping". It names another queue only if you can access that queue.',
     ),
   limitKey: z
     .string()
@@ -183,7 +183,17 @@ export const healthProblemRoutes = {
     permission: ['read'],
     summary: 'List the problems that need an operator, most urgent first',
     description: paragraphs(
-      'A problem is a condition that needs the attention of an operator, such as a queue without workers. The list is up to 5 seconds old. The section "Problems" of docs/specification/monitoring.md says when Spool reports each kind.',
+      'A problem is a condition that needs the attention of an operator, such as a queue without workers. The list is up to 5 seconds old. docs/reference/problems.md says when Spool reports each kind, and a later release can add kinds.',
+      'If there are more problems than the list holds, Spool leaves out folded problems first. It keeps the queues with the most harm, and gives each an equal share of the list. To fold the problems with one cause yourself, call `foldProblems` from `@spool/contracts`.',
+      'These cases have their own names in `numbers`:',
+      meaningsOf({
+        suspects: 'A `long-wait` in which suspects wait for other suspects.',
+        lockedMs: 'A `long-wait` in which one transaction keeps the limits of the queue locked.',
+        expiredForMs:
+          'A `long-lease` for expired leases that Spool has not ended. Such a lease causes neither `silent-worker` nor a `blocked-thread` of its own.',
+        pausedKeys:
+          'A `paused-queue` for limit keys, which also has `limitedKeys`. The message describes one key, whose wait is `waitMs`.',
+      }),
     ),
     query: healthProblemQuery,
     responses: { 200: healthProblems },
@@ -407,11 +417,18 @@ export const monitoringRoutes = {
     permission: 'public',
     summary:
       'Check that the database is reachable, suitable and writable, and that its migrations are current',
+    description: paragraphs(
+      'The check returns 200 if the database responds within 2 seconds, accepts writes, and has the required settings and schema. Otherwise, and while the replica shuts down, it returns 503 with the reason.',
+      'While commits hang, or a full disk refuses only some writes, the check names the cause but returns 200, so that reads and open consoles keep working. If the schema is newer than the replica but still compatible, the check returns 200 and lists the newer migrations.',
+    ),
     responses: { 200: health },
   }),
   metrics: route('GET', '/metrics', {
     permission: ['read'],
     summary: 'Get the Prometheus metrics',
+    description: paragraphs(
+      'A scrape waits for the database for up to 80% of the header `X-Prometheus-Scrape-Timeout-Seconds`, and for 48 seconds at most. Without that header, it waits for four seconds. If the read takes longer, the response has the values of the last finished read, unless those are a minute old. While the database is down, the response comes within a second.',
+    ),
     responses: { 200: z.string() },
   }),
   openapi: route('GET', '/openapi.json', {

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { queuePatterns } from './api-key.js';
+import { paragraphs } from './descriptions.js';
 import { limits } from './limits.js';
 import { pageOf } from './paging.js';
 import { listQuery, noMembers, route } from './route.js';
@@ -77,6 +78,9 @@ export const operatorRoutes = {
     permission: ['admin'],
     action: 'operator.create',
     summary: 'Create an operator; only this response shows a generated password',
+    description: paragraphs(
+      'Spool refuses a password that is very common, or that contains the user name or the word "spool".',
+    ),
     query: noMembers,
     body: newOperator,
     takesIdempotencyKey: true,
@@ -93,6 +97,10 @@ export const operatorRoutes = {
     permission: ['admin'],
     action: 'operator.update',
     summary: 'Change an operator’s role, queues or password, or disable the account',
+    description: paragraphs(
+      'The operator’s sessions end if the operator loses a permission, is disabled, or gets a new password. You cannot disable or demote the last administrator who has access to all queues.',
+      'For an operator of the identity provider, `queues` sets the operator’s own queues, which groups without patterns give. The whole list counts, including patterns that came from groups. Each sign-in applies a group’s patterns again, and Spool keeps the own queues meanwhile.',
+    ),
     params: operatorParams,
     query: noMembers,
     body: operatorPatch,
@@ -102,6 +110,7 @@ export const operatorRoutes = {
     permission: ['admin'],
     action: 'operator.delete',
     summary: 'Delete an operator, and end the operator’s sessions',
+    description: paragraphs('You cannot delete the last administrator who has access to all queues.'),
     params: operatorParams,
     query: noMembers,
     responses: { 204: null },

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { paragraphs } from './descriptions.js';
 import { limits } from './limits.js';
 import { newPassword, operatorSource, role } from './operator.js';
 import { pageOf } from './paging.js';
@@ -88,6 +89,10 @@ export const sessionRoutes = {
     permission: 'public',
     action: 'session.begin',
     summary: 'Sign in to the console',
+    description: paragraphs(
+      'Further attempts get 429 once the failed sign-ins of 15 minutes reach a limit: 5 for one user name from one IP address, 30 for all names from one address, or 100 for one name from all addresses.',
+      'The limit of 100 does not apply to an address from which that operator has signed in during the last 90 days. For IPv6, all addresses in one /64 network count as one address.',
+    ),
     query: noMembers,
     body: credentials,
     responses: { 200: session },
@@ -137,6 +142,9 @@ export const sessionRoutes = {
     permission: 'public',
     action: 'session.begin',
     summary: 'Start a sign-in at the identity provider',
+    description: paragraphs(
+      'The person must finish the sign-in within 10 minutes. One IP address can start up to 100 sign-ins in 15 minutes.',
+    ),
     query: noMembers,
     body: providerSignInRequest,
     responses: { 200: providerSignInAddress },
@@ -145,6 +153,11 @@ export const sessionRoutes = {
     permission: 'public',
     action: 'session.begin',
     summary: 'Finish a sign-in at the identity provider',
+    description: paragraphs(
+      'A person’s first sign-in creates an operator. Spool recognises a returning person by the issuer and the subject of the ID token, and never by the name. The name comes from the claim `preferred_username`, or else `email`, or else `name`. If another operator has that name, Spool adds a suffix.',
+      'The person’s groups set the role, also for the sessions that are already open. If the sign-in takes away access to a queue, those sessions end.',
+      'Spool refuses a person who is in none of the groups of `SPOOL_OIDC_ROLES`, ends that person’s sessions, and logs the first 20 groups that the provider sent. It also refuses a sign-in that would give more than 50 queue patterns.',
+    ),
     query: noMembers,
     body: providerCallback,
     responses: { 200: providerSession },
@@ -153,6 +166,7 @@ export const sessionRoutes = {
     permission: 'signed-in',
     action: 'session.end',
     summary: 'Sign out of Spool and of the identity provider',
+    description: paragraphs('While the provider is down, only the Spool session ends.'),
     query: noMembers,
     responses: { 200: providerSignOutAddress },
   }),

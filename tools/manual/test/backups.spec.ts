@@ -22,7 +22,6 @@ const apiKey = writeApiKey(generateApiKey());
 const terminal = setUpTerminal({ url: '', apiKey });
 const inFolder = (name: string): string => path.join(terminal.folder(), name);
 const shellWith = (text: string): string => blockWith(page, 'sh', text);
-const toolsWith = (text: string): string => blockWith('../specification/backups.md', 'sh', text);
 
 const source = forAllTests(
   () => DatabaseServer.start('mariadb', tmpdir(), [`--log-bin=${inFolder('binlog')}`, '--server-id=1']),
@@ -61,7 +60,7 @@ const packagesOfTools = {
   'mariadb-backup': ['mariadb-backup'],
 };
 
-/** Runs commands of the specification with MariaDB's programs, on this server and within the terminal's folder. */
+/** Runs commands of the page with MariaDB's programs, on this server and within the terminal's folder. */
 const runTools = async (script: string, server: DatabaseServer): Promise<void> => {
   const functions: string[] = [];
   for (const [name, packages] of Object.entries(packagesOfTools)) {
@@ -120,7 +119,7 @@ beforeAll(async () => {
     await calls.putQueue('orders');
     await calls.enqueue('orders', { payload: 'before the backups' });
     await terminal.run(shellWith('spool backup monday'), { environment: { DATABASE_URL: url } });
-    await runTools(toolsWith('mariadb-dump') + toolsWith('--prepare'), source());
+    await runTools(shellWith('mariadb-dump') + shellWith('--prepare'), source());
     await calls.enqueue('orders', { payload: 'in the first log' });
     await query(source().url, 'FLUSH BINARY LOGS');
     await calls.enqueue('orders', { payload: 'in the second log' });
@@ -155,7 +154,7 @@ describe('The pages on upgrades and backups', () => {
   });
 
   it('restores a physical backup, and then a point in time', async () => {
-    await runTools(toolsWith('--copy-back'), source());
+    await runTools(shellWith('--copy-back'), source());
     const restored = await DatabaseServer.start('mariadb', tmpdir(), [`--datadir=${inFolder('restored')}`]);
     try {
       expect(await waitingPayloads(restored.url)).toEqual(['before the backups']);
@@ -165,7 +164,7 @@ describe('The pages on upgrades and backups', () => {
       );
       const [firstLog = '', position = ''] = info.split(/\s+/);
       const logs = (await query(source().url, 'SHOW BINARY LOGS')).map((row) => String(row['Log_name']));
-      const replay = toolsWith('mariadb-binlog')
+      const replay = shellWith('mariadb-binlog')
         .replace('POSITION', position)
         .replace('2027-03-01 09:59:00', stopTime)
         .replace('binlog.000042 binlog.000043', logs.filter((log) => log >= firstLog).join(' '));
@@ -184,7 +183,7 @@ describe('The pages on upgrades and backups', () => {
 
   it('restores a dump, which is current and consistent', async () => {
     await query(source().rootUrl, 'DROP DATABASE spool');
-    await runTools(toolsWith('CREATE DATABASE'), source());
+    await runTools(shellWith('CREATE DATABASE'), source());
     expect(await waitingPayloads(source().url)).toEqual(['before the backups']);
     await expectIdsToGrowAfterRaise(source().url);
 

@@ -4,14 +4,13 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { shortLivedNodeOptions } from '@spool/test-bed/replica.js';
-import { commandLine, commandLineOf } from '@spool/cli/test/support/command-line.js';
+import { commandLineOf } from '@spool/cli/test/support/command-line.js';
 import { codeBlocksOf, inRepository } from '@spool/test-bed/support/manual.js';
 import { setUpRecordingReceiver } from '@spool/test-bed/support/recording-receiver.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { setUpTerminal } from './support/terminal.js';
 
-const pages = ['docs/reference/command-line.md', 'docs/specification/command-line.md'];
 const spool = setUpSpool({ environment: { SPOOL_PUSH_ALLOW: '127.0.0.1' } });
 const tasks = new TaskCalls(spool.call);
 const cli = commandLineOf(spool);
@@ -20,7 +19,7 @@ const receiver = setUpRecordingReceiver();
 const signingSecret = `whsec_${'a'.repeat(32)}`;
 const outage = { error: { type: 'TimeoutError', message: 'The bank answered 503' }, retryable: false };
 
-const blocks = pages.flatMap((page) => codeBlocksOf(page)).map(({ code }) => code);
+const blocks = codeBlocksOf('docs/reference/command-line.md').map(({ code }) => code);
 const usedBlocks = new Set<string>();
 
 /** The only block that has a text. Tests name their blocks while they are declared, so that none is left out. */
@@ -50,7 +49,7 @@ const repeatUntil = async (running: Promise<string>, step: () => Promise<unknown
   return await running;
 };
 
-describe('The examples of the pages on the command line', () => {
+describe('The examples of the page on the command line', () => {
   beforeAll(async () => {
     for (const queue of ['mail', 'invoices', 'shipping']) await tasks.putQueue(queue);
   });
@@ -58,10 +57,9 @@ describe('The examples of the pages on the command line', () => {
   const [first, thread] = [block('queues create orders'), block('the head runs')];
   const [many, manyOutput] = [block('--dedup-prefix import-7-'), block('Good: 2 tasks')];
   const next = block('spool next');
-  const dead = block('spool dead groups');
   const wait = block('spool tasks wait');
 
-  it('enqueue, explain, restart and await tasks', async () => {
+  it('enqueue, explain and await tasks', async () => {
     const shown = await run(first);
     expect(withoutIdsAndTimes(shown.slice(shown.lastIndexOf('\nthread  ') + 1))).toBe(
       withoutIdsAndTimes(thread),
@@ -81,13 +79,6 @@ describe('The examples of the pages on the command line', () => {
     expect(await run(wait.replaceAll('4812', awaited.id))).toMatch(
       /^state +COMPLETED$[^]*The parcel is on its way\.\n$/m,
     );
-
-    // The canary is larger than the four tasks: it ends when all have passed.
-    const restarted = await repeatUntil(run(dead), async () => {
-      const held = await tasks.dequeue('orders', { max: 10, waitMs: 200 });
-      if (held.length > 0) await tasks.complete(held);
-    });
-    expect(restarted).toMatch(/TimeoutError[^]*This would restart 4 dead tasks[^]*: 4 tasks restarted/);
   });
 
   const tail = block('spool tail');
@@ -132,16 +123,6 @@ describe('The examples of the pages on the command line', () => {
     const { id } = await tasks.takeOne('codes');
     const { expiresAt, scheduledAt } = await tasks.task(id);
     expect(Date.parse(expiresAt ?? '') - Date.parse(scheduledAt)).toBe(300_000);
-  });
-
-  const administration = block('spool keys create');
-
-  it('create a key, and check the installation', async () => {
-    const [key = '', health] = (await run(administration)).split('\n');
-    expect(health).toBe(`Spool at ${spool.url} is ready.`);
-    await tasks.putQueue('shop-1');
-    const shop = commandLine({ SPOOL_URL: spool.url, SPOOL_API_KEY: key });
-    expect(await shop.json('queues')).toMatchObject({ items: [{ name: 'shop-1' }] });
   });
 
   const completion = block('spool completion');

@@ -24,9 +24,9 @@ describe('The generated parts of the reference', () => {
   });
 });
 
-describe('The specification', () => {
+describe('The reference', () => {
   it('lists exactly the kinds of problems', () => {
-    expect(namesUnder('docs/specification/monitoring.md', 'When Spool reports a problem')).toEqual(
+    expect(namesUnder('docs/reference/problems.md', 'When Spool reports a problem')).toEqual(
       new Set(healthProblemKind.options),
     );
   });
@@ -42,7 +42,7 @@ describe('The specification', () => {
     const written = problemCode.options.filter((code) => new RegExp(`'${code}'|\\b${code}:`).test(sources));
     // A completion passes on the errors of its follow-ups (F3).
     const passedOn = ['forbidden', 'queue_not_found', 'dedup_conflict'];
-    expect(namesUnder('docs/specification/rest.md', 'Codes of items')).toEqual(
+    expect(namesUnder('docs/reference/rest.md', 'Codes of items')).toEqual(
       new Set([...written, ...passedOn]),
     );
   });

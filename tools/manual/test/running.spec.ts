@@ -69,7 +69,9 @@ describe('The page on deployment', () => {
 
   it('lists every background job', () => {
     const jobs = spool.application.app.get<readonly Job[]>(JOBS).map(({ name }) => name);
-    const listed = tableOf('../specification/deployment.md', 'Background jobs').map(([name = '']) => name);
+    const listed = tableOf('../reference/metrics-and-traces.md', 'Background jobs').map(
+      ([name = '']) => name,
+    );
     expect(listed.toSorted()).toEqual(jobs.toSorted());
   });
 });

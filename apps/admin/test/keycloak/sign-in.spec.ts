@@ -124,7 +124,7 @@ const signOutAtBoth = async (page: Page, atKeycloak?: () => Promise<void>): Prom
 };
 
 it('runs the version of Keycloak that the manual names', () => {
-  expect(readFileSync(inRepository('docs/specification/access.md'), 'utf8')).toContain(
+  expect(readFileSync(inRepository('docs/running/access.md'), 'utf8')).toContain(
     `Keycloak ${keycloakVersion}`,
   );
 });

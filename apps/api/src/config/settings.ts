@@ -106,19 +106,23 @@ export const environmentSchema = z
       ),
     SPOOL_OIDC_ISSUER: optional(
       text('an https address, such as https://login.example/realm', isIssuer),
-    ).describe('The issuer URL of your OpenID Connect provider, for single sign-on.'),
+    ).describe(
+      'The issuer URL of your OpenID Connect provider, for single sign-on. The provider must answer each request within 5 seconds.',
+    ),
     SPOOL_OIDC_CLIENT_ID: optional(text('any text')).describe(
       'The client ID under which Spool is registered at the OpenID Connect provider.',
     ),
     SPOOL_OIDC_CLIENT_SECRET: optional(text('any text')).describe(
-      'The client secret that the OpenID Connect provider issued for Spool.',
+      'The client secret that the OpenID Connect provider issued for Spool. The provider may ask for `client_secret_post` or `client_secret_basic`.',
     ),
     SPOOL_OIDC_ROLES: optional(groupRoles).describe(
-      'Maps groups of the OpenID Connect provider to roles in Spool, and optionally to queues, as in `shop-on-call=operator:shop-*,mail;owners=admin`. A user who is in none of these groups cannot sign in through the provider.',
+      'Maps groups of the OpenID Connect provider to roles in Spool, and optionally to queues, as in `shop-on-call=operator:shop-*,mail;owners=admin`. A user who is in none of these groups cannot sign in through the provider. The name of a group may contain `=` and `,`.',
     ),
     SPOOL_OIDC_GROUPS_CLAIM: text('the name of a claim, or a path with dots to a nested claim')
       .default('groups')
-      .describe('The OpenID Connect claim that lists the groups of a user.'),
+      .describe(
+        'The OpenID Connect claim that lists the groups of a user. Spool looks in the ID token first, and then asks the userinfo endpoint.',
+      ),
     SPOOL_OIDC_SCOPES: text('a list of scopes that includes openid, separated by spaces', (value) =>
       value.split(' ').includes('openid'),
     )
@@ -160,7 +164,9 @@ export const environmentSchema = z
       ),
     SPOOL_DATABASE_WAIT_MS: wholeNumber(0, 3_600_000, 'ms')
       .default(60_000)
-      .describe('How long a starting replica waits for the database to respond before the replica gives up.'),
+      .describe(
+        'How long a starting replica waits for the database to respond before the replica gives up. It exits at once if waiting cannot help, as with a wrong password.',
+      ),
     SPOOL_MIGRATIONS: oneOf('auto', 'manual')
       .default('auto')
       .describe(
@@ -192,7 +198,7 @@ export const environmentSchema = z
     SPOOL_DRAIN_DELAY_MS: wholeNumber(0, 300_000, 'ms')
       .default(0)
       .describe(
-        'How long a replica keeps serving requests after it is told to stop. During this time `/health/ready` returns 503, so that load balancers stop sending traffic to the replica.',
+        'How long a replica keeps serving requests after it is told to stop. During this time `/health/ready` returns 503, so that load balancers stop sending traffic to the replica. The replica also closes each connection after its response, and dequeues do not wait.',
       ),
     SPOOL_SHUTDOWN_TIMEOUT_MS: wholeNumber(100, 600_000, 'ms')
       .default(15_000)
@@ -215,7 +221,7 @@ export const environmentSchema = z
     SPOOL_REQUESTS_PER_ADDRESS: wholeNumber(0, 1_000_000)
       .default(0)
       .describe(
-        'How many requests per second each replica accepts from one client IP address. 0 means no limit.',
+        'How many requests per second each replica accepts from one client IP address, or from one /64 network of IPv6. Health checks do not count. 0 means no limit.',
       ),
     SPOOL_AUDIT_RETENTION_DAYS: wholeNumber(1, 3_650, 'days')
       .default(400)

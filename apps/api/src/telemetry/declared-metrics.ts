@@ -207,7 +207,7 @@ export const metricsOfReplica = {
   spool_bookmarked_queues: {
     type: 'gauge',
     labels: [],
-    help: 'The number of queues for which the replica uses a bookmark, to skip rows that the database has not purged.',
+    help: 'The number of queues for which the replica uses a bookmark, a position behind the rows that the database has not purged.',
   },
   spool_bookmarked_reads_total: {
     type: 'counter',

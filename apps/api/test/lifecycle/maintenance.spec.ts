@@ -59,7 +59,7 @@ const runClient = async (
   }
 };
 
-/** Dumps a database under load, as in docs/specification/backups.md. */
+/** Dumps a database under load, as in docs/running/back-up-and-restore.md. */
 const dumpDatabase = (databaseUrl: string, file: string): Promise<void> =>
   runClient('mariadb-dump', ['--single-transaction', '--quick', ...connectionOptions(databaseUrl)], {
     path: file,

@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it, jest } from '@jest/globals';
 import { createConnection } from 'mysql2/promise';
 import { readRows } from '@spool/test-bed/support/database-faults.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
 import { Database } from '../../src/database/database.js';
+import { partitionKeys } from '../../src/database/migrations/oceanbase-tables.js';
 import { PipelinedSession } from '../../src/database/pipelined-session.js';
 
 const { spool, here } = setUpReplica();
@@ -46,18 +46,13 @@ describe('On OceanBase', () => {
       expect(await readRows(spool, `SELECT id FROM tasks PARTITION (${partition}) LIMIT 1`)).toHaveLength(1);
   });
 
-  it('the manual names the tables that have partitions', async () => {
-    const page = readFileSync(
-      new URL('../../../../docs/specification/databases.md', import.meta.url),
-      'utf8',
-    );
-    const named = /These tables have 16 partitions.*/.exec(page)?.[0].match(/(?<=`)\w+(?=`)/g);
+  it('exactly the tables with a partition key have 16 partitions', async () => {
     const rows = await readRows<{ name: string }>(
       spool,
       `SELECT table_name AS name FROM information_schema.partitions WHERE table_schema = DATABASE()
        GROUP BY table_name HAVING COUNT(*) = 16`,
     );
-    expect(rows.map(({ name }) => name).sort()).toEqual(named);
+    expect(rows.map(({ name }) => name).sort()).toEqual(Object.keys(partitionKeys).sort());
   });
 
   it('each step of a task writes a fixed number of partitions', async () => {

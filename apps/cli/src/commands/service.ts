@@ -43,6 +43,36 @@ const serve = async (environment: NodeJS.ProcessEnv): Promise<void> => {
   if (exitCode !== exitCodes.done) throw new ReportedError(exitCode);
 };
 
+const checkHelp = `
+The check also reports secrets that your encryption keys cannot decrypt, and
+counts the secrets of each key, in the order of SPOOL_ENCRYPTION_KEY. It needs
+only the SELECT privilege, but cannot check a database that lacks migrations.
+
+Exits with 0 if the database is consistent, with 1 if it is not, and with 2 if
+the check could not run.`;
+
+const backupHelp = `
+The command needs no API key, no running replica and no other program. Only the
+owner can read the file. If the backup fails, the command exits with 2 and
+leaves no file behind.`;
+
+const restoreHelp = `
+The command verifies the whole file before it writes anything. It creates the
+schema that the backup had, which Spool migrates at its next start. Tables that
+do not belong to Spool are not restored.
+
+Spool refuses to start on a database whose restore was interrupted. The next
+restore drops the tables there, and starts over.
+
+The command raises lease tokens, and the ids of tasks, joins, operations,
+silences, saved views, deploys and audit entries, to a number that it computes
+from the current time. Other ids, such as those of operators, can be issued a
+second time.
+
+If SPOOL_ENCRYPTION_KEY lacks a key that the backup needs, the command prints
+the key's id, and the queues and alert channels that need it. The restore still
+completes, and exits with 0.`;
+
 interface MigrateOptions extends ConfirmOptions {
   readonly dryRun?: true;
 }
@@ -59,19 +89,14 @@ export const addService = (program: Program): void => {
     'Run the REST API and the console, with a private database unless DATABASE_URL is set',
   ).action(() => serve(environmentOf(options(), terminal)));
   subcommand(program, 'check', 'Check the consistency of every row of the database')
-    .addHelpText(
-      'after',
-      '\nExits with 0 if the database is consistent, with 1 if it is not, and with 2 if the check could not run.',
-    )
+    .addHelpText('after', checkHelp)
     .action(() => maintain('check', ...(options().json === true ? ['--json'] : [])));
-  subcommand(
-    program,
-    'backup <file>',
-    'Write the whole database to a new file; Spool may keep running',
-  ).action((file: string) => maintain('backup', file));
-  subcommand(program, 'restore <file>', 'Load a backup into an empty database').action((file: string) =>
-    maintain('restore', file),
-  );
+  subcommand(program, 'backup <file>', 'Write the whole database to a new file; Spool may keep running')
+    .addHelpText('after', backupHelp)
+    .action((file: string) => maintain('backup', file));
+  subcommand(program, 'restore <file>', 'Load a backup into an empty database')
+    .addHelpText('after', restoreHelp)
+    .action((file: string) => maintain('restore', file));
   subcommand(
     program,
     'migrate <step>',

@@ -77,6 +77,8 @@ const leaseOption = (): Option =>
     .default(600_000, '10m');
 
 const runHelp = `
+You can leave out the word run, unless the queue is named like a work command.
+
 Input:
   Your command gets the payload as JSON on standard input, with each number as
   it is stored. These variables describe the task: SPOOL_TASK_ID,
@@ -97,6 +99,9 @@ Result and log:
   the log of the task, and its last line goes into the error message of a failed
   attempt. If a line is too long for the log or the message, its middle is
   replaced with [... cut ...].
+
+  A number that your command copies unchanged from the payload into the result
+  or a follow-up stays exact.
 
 Follow-ups:
   Each line that your command writes to the file $SPOOL_FOLLOW_UPS_FILE is a

@@ -1,3 +1,7 @@
+/**
+ * A retry of a whole queue or of a filter always shows a preview first. Any other retry shows one only if a task would
+ * overtake an earlier task that is dead.
+ */
 import { counted, formatCount, type Operation, type TaskSummary } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { undoOperation, useRetryNow } from '../../api/operations.js';

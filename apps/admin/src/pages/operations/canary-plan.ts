@@ -1,4 +1,9 @@
-/** What the canary of a restart would try. An error group belongs to one queue, so one error can form many groups. */
+/**
+ * What the canary of a restart would try. An error group belongs to one queue, so one error can form many groups.
+ *
+ * Each error has its own canary in each queue. With more than 1,000 of them, the restart has a single canary. An empty
+ * field means no canary.
+ */
 import { counted, formatCount, limits, type OperationPreview } from '@spool/contracts';
 
 type Previewed = Pick<OperationPreview, 'eligible' | 'queues' | 'groups' | 'groupCount'>;

@@ -1,4 +1,9 @@
-/** The dead tasks that a restart leaves, its own and similar ones, with the buttons that restart them. */
+/**
+ * The dead tasks that a restart leaves, its own and similar ones, with the buttons that restart them.
+ *
+ * If similar tasks are dead too, the first button restarts only those, because tasks that have died twice may have bad
+ * data. A restart from here keeps the rate and the canary of the first.
+ */
 import {
   counted,
   describeOtherDead,

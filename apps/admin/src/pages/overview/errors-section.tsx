@@ -1,3 +1,7 @@
+/**
+ * A dash under Attempts means that the error is not among the 50 latest ones of the last 24 hours. A question mark
+ * under Dead means that the error is not among the twelve largest groups, so it may have dead tasks too.
+ */
 import type { DeadTaskGroup, Page, RecentErrors } from '@spool/contracts';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';

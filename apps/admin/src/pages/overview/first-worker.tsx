@@ -89,14 +89,14 @@ export const FirstWorker = ({ queue: { name, push } }: { readonly queue: Queue }
     </Tabs.Panel>
     <Tabs.Panel value="java">
       <WorkerGuide queue={name} worker={javaWorker}>
-        The commands need Java 17 or newer, Maven, and a clone of Spool’s repository, which contains the
-        library. For your own project, follow <code>docs/guides/java.md</code> or{' '}
+        The commands need Java 25 or newer, Maven 3.10 or newer, and a clone of Spool’s repository, which
+        contains the library. For your own project, follow <code>docs/guides/java.md</code> or{' '}
         <code>docs/guides/spring-boot.md</code> in the clone.
       </WorkerGuide>
     </Tabs.Panel>
     <Tabs.Panel value="python">
       <WorkerGuide queue={name} worker={pythonWorker}>
-        The commands need Python 3.10 or newer, and a clone of Spool’s repository, which contains the library.
+        The commands need Python 3.15 or newer, and a clone of Spool’s repository, which contains the library.
         For your own project, follow <code>docs/guides/python.md</code> in the clone.
       </WorkerGuide>
     </Tabs.Panel>

@@ -1,3 +1,8 @@
+/**
+ * The sums cover every queue that the operator may read, and include the tasks of paused queues and keys. With more
+ * than 200 queues they come from the service, and are as old as the list of problems. An estimate then says "about" or
+ * "at least".
+ */
 import type { Queue, QueueCounts, QueueTotals } from '@spool/contracts';
 import type { CountedQueue } from '../../features/error-lists/error-rows.js';
 import type { WaitingQueue } from '../../features/statistics/oldest-ready.js';

@@ -1,4 +1,8 @@
-/** Detects a worker that fails far more often than the other workers of its queue. */
+/**
+ * Detects a worker that fails far more often than the other workers of its queue.
+ *
+ * A worker is reported only once the other workers have completed 10 tasks.
+ */
 import { formatCount, type HealthProblem } from '@spool/contracts';
 import { minuteMs } from '../../shared/time.js';
 import { type AttemptCounts, otherWorkers, type WorkerFacts } from '../../store/leases/worker-attempts.js';

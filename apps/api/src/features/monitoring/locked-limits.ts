@@ -1,3 +1,8 @@
+/**
+ * The dequeues of a queue with limits or a breaker take turns under a lock. If tasks have waited for two seconds, and
+ * one transaction keeps that lock for two more, the queue gets a `long-wait` as a warning. The first list of problems
+ * that finds the lock takes those two seconds.
+ */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Database } from '../../database/database.js';
 import { times } from '../../shared/timers.js';

@@ -1,6 +1,11 @@
 /**
  * Reports the limit keys that are paused or limited. Their waiting tasks are reported here instead of as
  * `long-wait` problems.
+ *
+ * If the queue has no worker, the tasks of a limited key count like any others. If a task that waits on purpose blocks
+ * tasks of another queue in its thread, the `blocked-thread` of that queue is only a note. A retry of a paused key is
+ * not reported as a blocked thread. The queue's counts and its `oldestReadyAt` include the tasks that wait on purpose,
+ * whereas the metrics of the oldest ready task and of unhandled tasks leave them out.
  */
 import { counted, type HealthProblem } from '@spool/contracts';
 import { longPauseMs, longWaitMs } from '@spool/thread-engine';

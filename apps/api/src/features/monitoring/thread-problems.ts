@@ -1,4 +1,9 @@
-/** Finds due tasks that are stuck in their threads, for example behind a hold or a task that cannot start. */
+/**
+ * Finds due tasks that are stuck in their threads, for example behind a hold or a task that cannot start.
+ *
+ * If over 1,000 tasks of a queue wait in threads, a problem can take several checks to appear, and its counts have
+ * `isAtLeast`. If some of those tasks are overdue, the backlog is an estimate.
+ */
 import { counted, formatCount, type HealthProblem } from '@spool/contracts';
 import { longPauseMs, longWaitMs } from '@spool/thread-engine';
 import { groupBy } from '../../shared/collections.js';

@@ -2,6 +2,9 @@
  * Finds the ready task that has waited longest. A task has waited since its enqueue or its `ready_at`, whichever is
  * later. Each priority of each lane is ordered by `ready_at`, so its first task has waited longest, unless that task
  * was enqueued with a time in the past.
+ *
+ * The first task of each priority of each limit key is a candidate. If more than 100 keys have ready tasks, only the
+ * keys that may have waited longest are read, up to about 2,000.
  */
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy } from '../../shared/collections.js';

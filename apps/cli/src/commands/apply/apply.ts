@@ -113,6 +113,39 @@ changes a queue or schedule while the command runs, Spool refuses your change.
 queues of other teams. It deletes queues only if the file has a queues section,
 and schedules only if the file has a schedules section.`;
 
+const fileHelp = `
+The file:
+  The file is one YAML or JSON document in UTF-8, without duplicate keys. JSON
+  cannot have comments or trailing commas. YAML can use anchors and merge keys.
+  Define anchors under a top-level key that begins with x-, which is ignored.
+  Without quotes, YAML reads Orders #1 as Orders, and 1.10 as 1.1. The command
+  warns about such values. It shows the first 100 issues and 100 warnings.
+
+  A setting can be a duration such as 30s instead of milliseconds, a number
+  instead of a string, a count as a string, or one tag instead of a list. Values
+  inside a payload are never converted, but 19.90 becomes 19.9 unless the
+  schedule has exactNumbers: true next to its task.
+
+Secrets of push queues:
+  Only the form { env: NAME } reads a variable. \${NAME} stays as text, with a
+  warning. A push block without headers keeps the stored headers, and
+  headers: {} removes them.
+
+  Without the scope admin for every queue, the command shows each secret as a
+  change, and cannot check in advance whether a push URL is allowed. If your key
+  is limited to some queues, Spool refuses a file with secrets. Write (hidden)
+  instead, to keep the stored secrets.
+
+Limits:
+  A file can have 16 MiB and 500,000 lines, which is room for 5,000 schedules of
+  40 lines each. One queue or schedule can have 10,000 values outside its
+  payload. Split a larger installation into several files, and apply those
+  without --prune.
+
+A newer Spool:
+  The command refuses to change a queue or a schedule that has a setting or a
+  value that it does not know. Upgrade the command.`;
+
 const withOptions = (command: Command, example: readonly string[]): Command =>
   command
     .option('--dry-run', 'show the differences, and change nothing')
@@ -130,9 +163,9 @@ export const addApply = (program: Command): void => {
     '--prune',
     'delete the schedules and empty queues that are missing from their section of the file',
   );
-  withOptions(command, ['  queues:', '    reports: { maxAttempts: 3 }', ...scheduleExample]).action(
-    withContext(applying(['queues', 'schedules'])),
-  );
+  withOptions(command, ['  queues:', '    reports: { maxAttempts: 3 }', ...scheduleExample])
+    .addHelpText('after', fileHelp)
+    .action(withContext(applying(['queues', 'schedules'])));
 };
 
 /** `spool schedules apply` */
@@ -145,5 +178,7 @@ export const addScheduleApply = (schedules: Command): void => {
     '--prune',
     'delete the schedules that are not in the file, in every queue that the API key may access',
   );
-  withOptions(command, scheduleExample).action(withContext(applying(['schedules'])));
+  withOptions(command, scheduleExample)
+    .addHelpText('after', '\nspool apply --help has the rules and the limits of the file.')
+    .action(withContext(applying(['schedules'])));
 };

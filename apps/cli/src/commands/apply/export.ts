@@ -110,12 +110,19 @@ const exportAll = async (context: CommandContext, names: readonly string[]): Pro
   await (output.isJson ? output.document(file) : output.write(text));
 };
 
+const help = `
+Settings that have their default are left out. So are, with a warning, the
+pauses and limits of single limit keys, and the settings of a newer Spool that
+this command does not know. The command also warns if the file is too large for
+spool apply. It adds exactNumbers: true to a schedule that needs it. For tasks,
+see spool dead export.
+
+Example:
+  spool export > spool.yaml`;
+
 /** `spool export` */
 export const addExport = (program: Command): void => {
   subcommand(program, 'export [queues...]', 'Print queues and their schedules as a file for spool apply')
-    .addHelpText(
-      'after',
-      '\nSettings that have their default are left out, and so are the pauses and\nlimits of single limit keys. For tasks, see spool dead export.\n\nExample:\n  spool export > spool.yaml',
-    )
+    .addHelpText('after', help)
     .action(withContext(exportAll));
 };

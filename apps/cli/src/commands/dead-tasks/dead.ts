@@ -300,7 +300,7 @@ const addRestart = (dead: Command): void => {
     .addOption(exactNumbersOption())
     .addHelpText(
       'after',
-      '\nExamples:\n  spool dead restart 4812 4813\n  spool dead restart --queue orders --error-type TimeoutError --canary 5 --rate 50\n  spool dead restart --holds-thread --canary-per-group 5',
+      '\nWith --payload, all new numbers stay exact if the old payload has a number such\nas 19.90 or a long id. To see the old payload, the command needs the scope read.\n\nExamples:\n  spool dead restart 4812 4813\n  spool dead restart --queue orders --error-type TimeoutError --canary 5 --rate 50\n  spool dead restart --holds-thread --canary-per-group 5',
     )
     .action(
       withContext(async (context, ids: readonly string[], options: RestartOptions) => {
@@ -372,7 +372,7 @@ const addExport = (dead: Command): void => {
     )
     .addHelpText(
       'after',
-      '\nExamples:\n  spool dead export --queue orders --from -2h --output dead.csv\n  spool dead export --queue orders | spool enqueue orders-test --tasks',
+      '\nThe file of --output is created only when the export is complete.\n\nExamples:\n  spool dead export --queue orders --from -2h --output dead.csv\n  spool dead export --queue orders | spool enqueue orders-test --tasks',
     )
     .action(
       withContext((context, ids: readonly string[], options: DeadFilterOptions & ExportOptions) =>

@@ -24,6 +24,10 @@ Invalid lines:
   then stops. With --keep-going, the command still exits with 2 if any line was
   invalid. JSON that spans several lines is refused as a whole.
 
+  The input must be UTF-8, with or without a byte order mark, and have no NUL
+  character. Lines end with LF or CR LF. JSON cannot have duplicate keys,
+  comments or trailing commas.
+
 Repeating an import:
   If an import stops early, the command prints the --skip with which to
   continue. Skipped lines are neither checked nor sent. With --dedup-prefix,
@@ -39,11 +43,31 @@ Whole tasks (--tasks):
   applies to that task. The command suggests --tasks if a payload looks like a
   whole task, and --array if the only line of the input is an array.
 
+Exports of dead tasks:
+  --tasks recognises an export by the field diedAt, or in CSV also by
+  enqueuedAt. It enqueues copies without their scheduled times or attempt
+  counts, and keeps the exact numbers of an export that has diedAt. It warns if
+  the queue shares its threads with other queues.
+
+  The tasks of each thread are enqueued in the order in which they first ran. To
+  choose the order yourself, remove the field history. The command sorts only
+  within each batch, and warns if one of the last 100,000 threads ends up out of
+  order.
+
 CSV with --rows:
   The first row is the header, which the command prints. Every other row becomes
   a task, and every cell becomes a string, even if it looks like a number.
   In all CSV files, cells can be separated by commas, semicolons, tabs or |.
-  A last row of totals and a first row of units are invalid lines.
+  Put no spaces outside the quotes of a cell. Spaces before a cell are allowed
+  with --tasks, and with --rows if the header has them too.
+
+  The command cannot tell a header from data, unless --thread-from names a
+  column. The header may then stand below a title that has fewer cells.
+
+  A last row of totals is an invalid line. Such a row has the sum of the numbers
+  above it, and either has the label Total or Sum, or leaves a column empty that
+  most rows fill. A first row of units, such as $ or kg above columns of
+  numbers, is invalid too. If such a row is a task, move it to another place.
 
 CSV with --tasks:
   Each column is a field of the task, such as payload, threadId (or thread),

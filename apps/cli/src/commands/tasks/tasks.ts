@@ -399,22 +399,30 @@ const addReadCommands = (tasks: Command): void => {
     tasks,
     'explain <id>',
     'Explain why a task is not running, from the direct cause to the root cause',
-  ).action(
-    withContext(async ({ client, output }, id: string) => {
-      const explanation = await client.tasks.explain(id);
-      if (output.isJson) return await output.document(explanation);
-      const { state, phase, causes, next } = explanation;
-      const isOfHead = next.code !== 'after_task' && isAboutOther(next, id);
-      await output.details([
-        ['task', id],
-        ['state', phase === null ? state : `${state}, ${phase}`],
-        ...causes.map(
-          (cause, index) => [index === 0 ? 'because' : 'since', describeCause(cause, id)] as const,
-        ),
-        ['it runs', `${isOfHead ? `after task ${next.taskId}, which runs ` : ''}${describeRun(explanation)}`],
-      ]);
-    }),
-  );
+  )
+    .addHelpText(
+      'after',
+      '\nFor a ready task, the command counts up to 1,000 earlier tasks of the same limit\nkey, and says whether other keys take turns with it.',
+    )
+    .action(
+      withContext(async ({ client, output }, id: string) => {
+        const explanation = await client.tasks.explain(id);
+        if (output.isJson) return await output.document(explanation);
+        const { state, phase, causes, next } = explanation;
+        const isOfHead = next.code !== 'after_task' && isAboutOther(next, id);
+        await output.details([
+          ['task', id],
+          ['state', phase === null ? state : `${state}, ${phase}`],
+          ...causes.map(
+            (cause, index) => [index === 0 ? 'because' : 'since', describeCause(cause, id)] as const,
+          ),
+          [
+            'it runs',
+            `${isOfHead ? `after task ${next.taskId}, which runs ` : ''}${describeRun(explanation)}`,
+          ],
+        ]);
+      }),
+    );
 };
 
 interface TakeBackOptions extends ConfirmOptions {

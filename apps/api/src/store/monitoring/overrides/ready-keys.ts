@@ -1,6 +1,9 @@
 /**
  * Counts ready tasks by limit key, to find the key that has most of a backlog. `queues/key-backlogs.ts` would include
  * held and future tasks, and scans too much of the index to run every few seconds.
+ *
+ * A scrape reads several thousand rows of a queue with paused or limited keys. It may not learn the wait of a small
+ * key that stands behind 5,000 tasks of other such keys.
  */
 import type { Sql } from '../../../database/pipelined-session.js';
 import { fromParked } from '../../claim/lanes.js';

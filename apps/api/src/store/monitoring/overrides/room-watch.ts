@@ -1,6 +1,8 @@
 /**
  * Tells a limited key whose room stays unused from a key at its limit, which also has room for a moment between two
  * tasks. The database does not record since when a slot is free, so each replica compares its successive reads.
+ *
+ * A replica reads only when somebody asks for its problems or metrics, so a single read never finds unused room.
  */
 import { allowanceOf } from '@spool/thread-engine';
 import { type KeyUsage, leavesSlots, leavesTokens } from './key-rooms.js';
