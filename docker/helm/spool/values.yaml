@@ -1,5 +1,10 @@
 # docs/running/kubernetes.md has examples. Helm refuses a value that the chart does not have.
 # The chart runs no database. DATABASE_URL in the secret names your database.
+#
+# As a subchart, use the value `enabled` as the dependency's condition. The chart ignores `global`. If its
+# objects' names clash with yours, set fullnameOverride. If your chart creates Spool's secret, make it a
+# pre-install,pre-upgrade hook with a negative weight, so that it exists before the migration job. The database
+# must already be running when that job starts.
 image:
   repository: spool
   tag: '0.12.0'
@@ -127,10 +132,13 @@ tolerations: []
 # node.
 affinity: {}
 # Unless set, the replicas prefer different nodes. A constraint without a labelSelector selects the replicas.
+# This spreads them evenly over zones:
+# [{ maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule }]
 topologySpreadConstraints: []
 
-# Certificate authorities that Spool trusts in addition to the public ones. Name either a config map or a
-# secret, and the key of its PEM file. Restart the pods after you change the file.
+# Certificate authorities that Spool trusts in addition to the public ones, such as the one that signed the
+# certificate of your identity provider, mail server or push endpoints. Name either a config map or a secret,
+# and the key of its PEM file. Restart the pods after you change the file.
 extraCaCerts:
   configMap: ''
   secret: ''
@@ -145,7 +153,8 @@ extraEnvFrom: []
 extraVolumes: []
 extraVolumeMounts: []
 # Containers that start before Spool. With restartPolicy: Always, Kubernetes 1.29 and later keep such a
-# container running beside Spool, and stop it after Spool has ended. Use that for a database proxy.
+# container running beside Spool, and stop it after Spool has ended. Use that for a database proxy, which
+# the migration job needs too.
 # In a restricted namespace, each container that you add needs this securityContext:
 # { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
 extraInitContainers: []

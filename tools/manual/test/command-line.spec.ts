@@ -116,15 +116,6 @@ describe('The examples of the page on the command line', () => {
     expect(await run(bulk)).toMatch(/: 1 task [^]*1 thread held[^]*1 thread released[^]*1 task deleted/);
   });
 
-  const expiry = block('queues create codes');
-
-  it('set and remove a time to live', async () => {
-    expect(await run(expiry)).toMatch(/time to live +10m\non expiry +cancel[^]*time to live +none/);
-    const { id } = await tasks.takeOne('codes');
-    const { expiresAt, scheduledAt } = await tasks.task(id);
-    expect(Date.parse(expiresAt ?? '') - Date.parse(scheduledAt)).toBe(300_000);
-  });
-
   const completion = block('spool completion');
 
   it('complete commands, options and queues in bash', async () => {

@@ -37,7 +37,11 @@ interface OpenPacket {
  * Notices a stall: the database responds but does not commit. That happens while it waits for a semi-synchronous
  * standby, for a majority of its group, for disk space, or for a backup's lock. A wait for a row or a slow statement
  * looks the same to the caller, so the watch tries a commit of its own, the probe. During a stall, writes are refused
- * and hold no connection. The stall ends when the probe commits.
+ * and hold no connection. The stall ends when the probe commits, or gets an error instead of hanging.
+ *
+ * The probe starts when writes have hung for two seconds, and may hang for nine more. During a stall, statistics,
+ * workers and error groups are not updated, and sessions are not prolonged. A sign-in, an export and the first wait for
+ * the end of a task count as writes.
  */
 export class CommitWatch {
   private readonly packets = new Set<OpenPacket>();

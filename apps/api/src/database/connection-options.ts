@@ -44,7 +44,8 @@ let shared: { readonly tls: DatabaseTls; readonly options: SslOptions } | undefi
 
 /**
  * Reuses one options object for equal TLS settings. The driver builds a TLS context for each distinct object, which
- * blocks the event loop for tens of milliseconds with a large CA bundle.
+ * blocks the event loop for tens of milliseconds with a large CA bundle. The driver may also resume an earlier TLS
+ * session, but verifies the certificate again once the server has loaded a new one.
  */
 const sharedSslOptionsOf = (tls: DatabaseTls): SslOptions => {
   if (shared === undefined || !isDeepStrictEqual(shared.tls, tls))

@@ -1,3 +1,4 @@
+/** A strip draws consecutive equal tasks once, with their count. An expired task is struck through. */
 import { formatCount, type OneStrip, type StripTask, type ThreadStrip } from '@spool/contracts';
 import { formatDuration, formatRelativeTime, minuteMs, shortenId } from '../../ui/format.js';
 import type { Shorten } from '../../ui/text/short-names.js';

@@ -1,4 +1,8 @@
-/** The scale of a timeline that shortens the pauses between runs, which would otherwise leave the runs no room. */
+/**
+ * The scale of a timeline that shortens the pauses between runs, which would otherwise leave the runs no room.
+ *
+ * A shortened pause is drawn as a dotted line.
+ */
 import type { TimeSpan } from '../../ui/charts/time-axis.js';
 
 /** A time without a run, and its span on the timeline. */

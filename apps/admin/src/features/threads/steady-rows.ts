@@ -1,3 +1,6 @@
+/**
+ * Rows keep their places while the pointer or the focus is in the list. A button such as "3 new" puts them in order.
+ */
 import type { ThreadStrip } from '@spool/contracts';
 import { useState, useSyncExternalStore } from 'react';
 import { keyOfThread } from '../../api/threads.js';
