@@ -98,9 +98,10 @@ install_java_and_python() {
   folder=${bin%/bin}
   export JAVA_HOME=$folder/lib/jvm PATH=$folder/apache-maven-$maven/bin:$bin:$PATH
   # conda-forge has no Maven 3.10, so its Maven fetches that one.
-  [ -d "$folder/apache-maven-$maven" ] ||
-    (cd "$folder" && mvn -B dependency:unpack "-Dartifact=org.apache.maven:apache-maven:$maven:tar.gz:bin" \
-      -DoutputDirectory=. -Dproject.basedir=.) >"$temporary/install.log" 2>&1 || fail "Maven $maven could not be installed."
+  [ -d "$folder/apache-maven-$maven" ] || (
+    cd "$folder" && mvn -B org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy -DoutputDirectory=. \
+      "-Dartifact=org.apache.maven:apache-maven:$maven:tar.gz:bin" && tar -xzf "apache-maven-$maven-bin.tar.gz"
+  ) >"$temporary/install.log" 2>&1 || fail "Maven $maven could not be installed."
   hash -r
 }
 
