@@ -21,6 +21,8 @@ final class ClosedSources {
               "|",
               "java\\.util\\.stream\\.AbstractPipeline\\.(<init>|spliterator|sourceSpliterator)",
               "java\\.(io|util\\.zip)\\.\\w*(Reader|InputStream|ZipFile)\\.ensureOpen",
+              // A StringReader delegates to an anonymous reader.
+              "java\\.io\\.Reader\\$\\d+\\.ensureOpen",
               "java\\.io\\.BufferedInputStream\\.get(Buf|In)IfOpen",
               "java\\.util\\.Scanner\\.ensureOpen",
               "sun\\.nio\\.(cs\\.StreamDecoder|ch\\.FileChannelImpl)\\.ensureOpen",
@@ -39,6 +41,10 @@ final class ClosedSources {
               ".*Result\\w*\\.(checkClosed?|checkIfClosed|checkOpen|ensureOpen)",
               "org\\.hibernate\\..*Session\\w*\\.checkOpen"));
 
+  /** Closing an unfinished HTTP response creates causes, which a later read reports. */
+  private static final Pattern CLOSING_METHOD =
+      Pattern.compile("jdk\\.internal\\.net\\.http\\.\\w+\\$HttpResponseInputStream\\.close");
+
   private ClosedSources() {}
 
   /**
@@ -51,9 +57,14 @@ final class ClosedSources {
         .anyMatch(e -> e.getClass().getName().endsWith("LazyInitializationException"))) {
       return true;
     }
+    List<Throwable> ofReading =
+        chain.stream()
+            .takeWhile(
+                e -> e.equals(failure) || methodsOf(e).noneMatch(CLOSING_METHOD.asMatchPredicate()))
+            .toList();
     return isBeforeFirstItem
-        && chain.stream().noneMatch(ClosedSources::isFromStage)
-        && isRefusal(chain.getLast());
+        && ofReading.stream().noneMatch(ClosedSources::isFromStage)
+        && isRefusal(ofReading.getLast());
   }
 
   private static boolean isRefusal(Throwable root) {

@@ -27,8 +27,7 @@ class TaskDefinitionTest {
         "spool.worker(null).handle(count, (Task<%s> task) -> null)"
       })
   void aWrongPayloadDoesNotCompile(String call, @TempDir Path folder) throws Exception {
-    String library =
-        Path.of(Task.class.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
+    String library = System.getProperty("java.class.path");
     var codes = new ArrayList<Integer>();
     for (String payload : List.of("Integer", "String")) {
       Path file =
