@@ -68,7 +68,7 @@ export class Threads {
    * Previews how a change would affect the order of tasks, and changes nothing. It covers up to 100 tasks, and
    * returns `complete: false` if there may be more.
    *
-   * @see `docs/reference/rest.md#forecasts`
+   * @see `docs/guides/order-and-holds.md#why-is-a-task-not-running`
    */
   forecast(request: BodyOf<typeof routes.forecast>, options?: CallOptions) {
     return this.transport.call(routes.forecast, { body: request }, options);

@@ -58,7 +58,7 @@ export const queuePush = z.strictObject({
   graceMs: wholeNumber(0, limits.pushGraceMs)
     .default(5_000)
     .describe(
-      'Extra time for a handler that may still be running, for example after a timeout. The thread waits until `timeoutMs` plus `graceMs` after the request began. The queue’s `maxRunMs` must be 0, or at least that sum.',
+      'Extra time for a handler that may still be running, for example after a timeout. The thread waits until `timeoutMs` plus `graceMs` after the request began.',
     ),
   concurrency: wholeNumber(1, limits.pushConcurrency)
     .default(10)

@@ -72,7 +72,7 @@ describe('The commands of the guide on alerts', () => {
       await app.get(SendAlerts).run();
       return webhook().deliveries[0] ?? null;
     });
-    expect(comparable(body)).toEqual(comparable(blocksOf('../specification/alerts.md', 'json', 1).join('')));
+    expect(comparable(body)).toEqual(comparable(blocksOf('alerts.md', 'json', 1).join('')));
     expect(new Webhook(secret).verify(body, headers)).toMatchObject({ type: 'spool.alerts' });
     await makeClient().alerts.deleteChannel('pager');
   });
@@ -175,7 +175,7 @@ describe('The settings of the guide on push', () => {
     );
 
   it('list a host, a pattern and a network, and a name allows no private address', async () => {
-    const config = configOf(blocksOf('push.md', 'sh', 3)[2] ?? '');
+    const config = configOf(blocksOf('push.md', 'sh', 4)[2] ?? '');
     const listed = ['hooks.shop.example', 'eu.partner.example', '10.20.3.4'];
     const hosts = [...listed, 'shop.example', '10.21.3.4'];
     expect(hosts.filter((host) => listsHost(config.pushAllow, host))).toEqual(listed);
@@ -183,7 +183,7 @@ describe('The settings of the guide on push', () => {
   });
 
   it('send requests through the proxy, except those to the listed hosts', async () => {
-    const lines = blocksOf('../specification/push.md', 'sh', 1)[0] ?? '';
+    const lines = blocksOf('push.md', 'sh', 4)[3] ?? '';
     const guard = guardOf(
       configOf(lines.replace('proxy.example:3128', `127.0.0.1:${proxy().port}`), loopbackAllowed),
     );

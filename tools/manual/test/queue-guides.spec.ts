@@ -151,7 +151,7 @@ describe('The guides on queues', () => {
 
   it('push.md shows the request that the endpoint gets, signed with the secret of its first command', async () => {
     const { path, headers, body } = await eventually('a delivery', () => endpoint().deliveries[0] ?? null);
-    const [head = '', shownBody = ''] = codeOf('docs/specification/push.md', 'http').split('\n\n');
+    const [head = '', shownBody = ''] = codeOf('docs/guides/push.md', 'http').split(/\n\n|\n+(?=HTTP\/)/);
     const [requestLine, ...shownHeaders] = head.split('\n');
     const formOf = (header: string) =>
       header.replace(/v1,[\w+/]{43}=$/, '(a signature)').replaceAll(/\d+/g, '(a number)');
@@ -177,12 +177,10 @@ describe('The guide on schedules', () => {
     return items.map(({ dueAt }) => dueAt.slice(5, 16));
   };
 
-  it('describes the times of each expression in its table and in the specification', async () => {
-    const pages = await Promise.all(
-      ['guides', 'specification'].map((part) => readFile(inRepository(`docs/${part}/schedules.md`), 'utf8')),
-    );
+  it('describes the times of each expression in its table', async () => {
+    const page = await readFile(inRepository('docs/guides/schedules.md'), 'utf8');
     const found: Record<string, string[]> = {};
-    for (const cron of pages.join('').match(/(?<=^\| `)[@*\d][^`]*/gm) ?? [])
+    for (const cron of page.match(/(?<=^\| `)[@*\d][^`]*/gm) ?? [])
       found[cron] = (await timesOf(cron)).slice(0, 4);
     expect(found).toEqual({
       '*/15 9-17 * * MON-FRI': ['01-01T09:00', '01-01T09:15', '01-01T09:30', '01-01T09:45'],
