@@ -82,7 +82,7 @@ const queryTimeoutMs = 1_000;
 const desyncTimeoutMs = 30_000;
 const addressOf = (port: number): string => `127.0.0.1:${port}`;
 
-/** The settings that docs/running/databases-and-scale.md requires, and small buffers. */
+/** The settings that docs/running/failover.md#galera requires, and small buffers. */
 const settings = [
   '--binlog-format=ROW',
   '--default-storage-engine=InnoDB',
