@@ -31,10 +31,12 @@ function withSiteLinks(file, linked, generated) {
     linked.add(target);
     return `[${label}](/${pageOf(target)}${anchor})`;
   };
+  /** @type {(match: string, label: string, link: string) => string} */
+  const redefine = (match, label, link) => replace(match, label, link).replace(/\((.+)\)$/, ': $1');
   // Vite takes the path of a picture for a package unless it starts with a dot.
   return (generated.get(file) ?? read(file))
     .replaceAll(codeOrLink, replace)
-    .replaceAll(definition, (match, label, link) => replace(match, label, link).replace(/\((.+)\)$/, ': $1'))
+    .replaceAll(definition, redefine)
     .replaceAll(/(?<=\b(?:src|srcset)=")(?=[\w/-]+\.\w+")/g, './');
 }
 

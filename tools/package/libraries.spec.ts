@@ -37,7 +37,7 @@ const expectLicenceAndLinks = (folder: string, name: string): void => {
   );
 };
 
-const nest = ['@nestjs/common@12.8.0', '@nestjs/core@12.8.0', 'reflect-metadata@0.2.2', 'rxjs@7.8.2'];
+const nest = ['@nestjs/common@12.9.0', '@nestjs/core@12.9.0', 'reflect-metadata@0.2.2', 'rxjs@7.8.2'];
 
 const nestProgram = (client: string): string => `
   import 'reflect-metadata';
@@ -109,7 +109,7 @@ describe('From its tarball alone', () => {
   });
 
   it('@spool/client has the compiler refuse what JSON loses, and wrong jobs', async () => {
-    const folder = await install(tarball('spool-client'), 'zod@4.6.7');
+    const folder = await install(tarball('spool-client'), 'zod@4.7.3');
     expect(await outputsOf(folder, refusals)).toEqual(['ship\n', 'ship\n']);
     await expect(outputsOf(folder, refusals.replace('new Set([1])', '[1]'))).rejects.toThrow(
       "Unused '@ts-expect-error' directive",

@@ -23,7 +23,7 @@ const files = blocks
 const { devDependencies } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
 const others = [
   ...['jest', '@swc/core', '@swc/jest', '@types/node'].map((name) => `${name}@${devDependencies[name]}`),
-  ...'zod@4.6.7 typeorm@1.1.4 mysql2@3.27.0 reflect-metadata@0.2.2 rxjs@7.8.2'.split(' '),
+  ...'zod@4.7.3 typeorm@1.1.4 mysql2@3.27.0 reflect-metadata@0.2.2 rxjs@7.8.2'.split(' '),
 ];
 
 describe.each([
