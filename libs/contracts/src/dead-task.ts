@@ -157,7 +157,10 @@ export type ExportColumn = (typeof exportColumns)[number];
 export const deadTaskGroupStatus = z.enum(['open', 'resolved', 'regressed']);
 export type DeadTaskGroupStatus = z.infer<typeof deadTaskGroupStatus>;
 
-/** How often each reason occurs among some dead tasks. */
+/**
+ * How often each reason occurs among some dead tasks. Like a `headline`, it needs the same scope as the errors'
+ * messages, and is removed with them.
+ */
 export const headlineSample = z
   .object({
     tasks: z.int().describe('How many tasks were read: at most the 50 newest and the 50 oldest.'),
