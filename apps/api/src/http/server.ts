@@ -194,7 +194,9 @@ export class OpenResponse {
 
   /**
    * Records that the caller has closed its sending side. Only a write would reveal whether the caller is still reading.
-   * So the response is still sent, but Spool stops waiting and claims no tasks for this caller.
+   * So the response is still sent, but Spool stops waiting and claims no tasks for this caller: a dequeue or an
+   * exchange returns no tasks, a wait for a task returns at once, and a stream of events ends. If the caller closes its
+   * side more than 100 ms after its request, a long read gets 503 or breaks off.
    */
   hangUp(): void {
     this.hungUpAtMs = performance.now();

@@ -272,7 +272,10 @@ export class OutboxTable<Transaction> {
     return { rows: rows.map(storedRowOf), isFull: due.length === limit || page.length < due.length };
   }
 
-  /** Without `ids`, it reads only the small tasks, and the sizes of the others. */
+  /**
+   * Without `ids`, it reads only the small tasks, and the sizes of the others. That bounds the relay's memory. If the
+   * page has a larger task, the relay repeats the statement for the page's ids.
+   */
   async #selectDue(
     nowMs: number,
     fullQueues: readonly string[],

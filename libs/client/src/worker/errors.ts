@@ -50,7 +50,8 @@ const pauseMsOf = (forMs: number): number => {
  * Throw this in a handler when all tasks with its `limitKey` must wait, for example because a partner has responded
  * with 429 for that customer. The worker pauses the key in the task's queue, and releases the task. No attempt is used,
  * and the task keeps its place in its thread. The error also counts as a `cause` of the thrown error, unless a
- * {@link NonRetryableError} or a {@link RetryAfterError} wraps it.
+ * {@link NonRetryableError} or a {@link RetryAfterError} wraps it. If the wrapping error has a text of its own, the
+ * worker logs that error at the level `info`.
  *
  * If the task has no `limitKey`, or Spool refuses the pause, the attempt fails as with a {@link RetryAfterError}.
  *

@@ -8,7 +8,8 @@ import type { Settlement } from './settlement.js';
  * - `extensions`: once keepalives have extended the lease between failures this many times, the worker gives up the
  *   lease.
  *
- * An error other than a refusal may be a partial outage, so its limits are higher.
+ * A refusal is a 4xx other than 401, 408 and 429. Any other status, or a closed connection, may be a partial outage, so
+ * its limits are higher.
  *
  * With the default timers, 4 refusals take about a second, and 8 other failures about 8 seconds. Six extensions take
  * about a minute, and 30 about five minutes.

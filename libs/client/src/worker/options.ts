@@ -156,8 +156,11 @@ export interface WorkerBehaviour {
   readonly prefetch?: number;
   /**
    * How many further tasks of a thread the worker may reserve with each task, from 0 to 250. The default is 250, and
-   * 0 turns lookahead off. This applies only if the queue has `lookahead`. The worker reserves fewer tasks when its
-   * handlers are slow.
+   * 0 turns lookahead off. This applies only if the queue has `lookahead`.
+   *
+   * The worker reserves as many tasks as it expects to run in 250 ms, and none while its recent tasks average more than
+   * 50 ms. After one task of 5 seconds, it reserves nothing for at least 22 tasks. A completion with follow-ups ends a
+   * reservation, and makes the worker reserve fewer tasks.
    *
    * The tasks of one lease count as a single task towards `concurrency`.
    *
