@@ -61,7 +61,7 @@ describe('The Java library', () => {
   it(
     "keeps a worker's requests out of the span in which it starts, under OpenTelemetry's agent @nightly",
     async () => {
-      const agent = 'io.opentelemetry.javaagent:opentelemetry-javaagent:2.10.0';
+      const agent = 'io.opentelemetry.javaagent:opentelemetry-javaagent:2.34.0';
       const copy = ['dependency:copy', `-Dartifact=${agent}`, '-Dmdep.stripVersion'];
       await maven(inRepository('sdks/java'), '-N', ...copy, `-DoutputDirectory=${folder()}`);
       const traceId = 'a1'.repeat(16);

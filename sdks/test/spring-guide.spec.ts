@@ -30,7 +30,7 @@ const additions = 'examples/spring-shop/additions';
 const read = (file: string) => readFileSync(inRepository(file), 'utf8');
 
 const pomOf = (version: string) => {
-  const sentry = `<version>${version.startsWith('3') ? '8.52.0' : '8.69.1'}</version>`;
+  const sentry = `<version>${version.startsWith('3') ? '8.52.0' : '8.64.0'}</version>`;
   const boot = 'org.springframework.boot';
   const added = [
     [boot, 'spring-boot-starter-data-jpa'],
