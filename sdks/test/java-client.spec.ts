@@ -68,6 +68,8 @@ describe('The Java library', () => {
       const printed = await runWithSpool(
         'java',
         '-javaagent:opentelemetry-javaagent.jar',
+        // The agent takes the launcher of a source file for a tool of the JDK, and would stay off.
+        '-Dotel.javaagent.enabled=true',
         ...['traces', 'metrics', 'logs'].map((signal) => `-Dotel.${signal}.exporter=none`),
         '-cp',
         classpathOf('spool-client'),

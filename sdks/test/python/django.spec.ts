@@ -12,7 +12,7 @@ import { forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { buildTimeoutMs, run } from '../java/maven.js';
 import { setUpProcesses } from '../java/processes.js';
 import { lastRelease, unpack } from '../support/releases.js';
-import { inVenv, pythonEnvironment, pythonRoot } from './venv.js';
+import { hasOldestLibraries, inVenv, pythonEnvironment, pythonRoot } from './venv.js';
 
 beforeAll(pythonEnvironment, buildTimeoutMs);
 const start = setUpProcesses();
@@ -49,6 +49,8 @@ describe('The shop on Django', () => {
       await run(example, [inVenv('ruff'), 'check', ...style]);
       await run(example, [inVenv('ruff'), 'format', '--check', ...style]);
       await run(example, [inVenv('mypy'), '--strict', `--cache-dir=${pythonRoot}/.mypy_cache/django`, '.']);
+      // The shop requires the newest Django.
+      if (hasOldestLibraries) return;
       const install = [inVenv('pip'), 'install', '--dry-run', '--no-index', '-r', 'requirements.txt'];
       expect(await run(example, install)).not.toContain('Would install');
     },

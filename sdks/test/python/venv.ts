@@ -6,11 +6,9 @@ import { run } from '../java/maven.js';
 
 export const pythonRoot = inRepository('sdks/python');
 const python = process.env['SPOOL_TEST_PYTHON'] ?? 'python3';
+export const hasOldestLibraries = process.env['SPOOL_TEST_OLDEST_LIBRARIES'] === '1';
 /** A later file replaces the versions of an earlier one. */
-const requirements = [
-  'requirements-dev.txt',
-  ...(process.env['SPOOL_TEST_OLDEST_LIBRARIES'] === '1' ? ['requirements-oldest.txt'] : []),
-];
+const requirements = ['requirements-dev.txt', ...(hasOldestLibraries ? ['requirements-oldest.txt'] : [])];
 const variant = createHash('sha256')
   .update([python, ...requirements].join(' '))
   .digest('hex');
