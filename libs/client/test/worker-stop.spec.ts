@@ -97,6 +97,12 @@ describe('A handler that returns after its signal has fired', () => {
       completed,
     ],
     [
+      'completes if middleware has only read the reason before the stop',
+      blind,
+      passing((signal) => signal.reason),
+      completed,
+    ],
+    [
       'gives its task back if middleware swallows the reason',
       partial,
       { middleware: [(_, next) => next().catch(() => null)] },

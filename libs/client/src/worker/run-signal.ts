@@ -34,11 +34,12 @@ export class RunSignal {
     this.#unwatched(() => this.#controller.abort(reason));
   }
 
-  /** Runs a method of the signal that reads its state without telling anybody that it has fired. */
-  #unwatched(call: () => void): void {
+  /** Runs a member of the signal that reads its state without telling anybody that it has fired. */
+  #unwatched<Result>(call: () => Result): Result {
     const wasRead = this.#isRead;
-    call();
+    const result = call();
     this.#isRead = wasRead;
+    return result;
   }
 
   #watch(signal: AbortSignal): void {
@@ -47,7 +48,7 @@ export class RunSignal {
         configurable: true,
         get: (): unknown => {
           this.#isRead ||= counts();
-          return Reflect.get(AbortSignal.prototype, name, signal);
+          return this.#unwatched((): unknown => Reflect.get(AbortSignal.prototype, name, signal));
         },
       });
     // A listener, or the look of `AbortSignal.any`, can forward a later abort to the handler.
@@ -73,7 +74,9 @@ export class RunSignal {
         this.#isRead = true;
         return state;
       },
-      set: (value: unknown) => (state = value),
+      set: (value: unknown) => {
+        state = value;
+      },
     });
   }
 }
