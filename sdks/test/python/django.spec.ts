@@ -28,7 +28,7 @@ const isCommand = (code: string) => code.startsWith('python manage.py');
 const expectTestsToPass = async (spool: { url: string; apiKey: string }, variables: object) => {
   const access = { TEST_SPOOL_URL: spool.url, TEST_SPOOL_KEY: spool.apiKey, SENTRY_DSN: '' };
   const output = await run(example, [...manage, 'test', 'shop', 'checks'], { ...access, ...variables });
-  expect(output).toContain('Found 13 test(s)');
+  expect(output).toContain('Found 14 test(s)');
 };
 
 describe('The shop on Django', () => {

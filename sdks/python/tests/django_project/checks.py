@@ -1,5 +1,6 @@
 """Tests that `manage.py test checks` runs in examples/django-shop. See django.spec.ts."""
 
+import inspect
 import logging
 import os
 
@@ -61,6 +62,9 @@ class InTransaction(TestCase):
             shown = spool.run(halfway, spool.enqueued("shop")[0]).result
             assert shown == {"state": "IN_PROGRESS", "progress": 0.5, "result": None}
             assert self.client.get("/reports/99").status_code == 404
+
+    def test_tools_can_read_the_annotations_of_the_model(self):
+        assert "queue" in inspect.get_annotations(OutboxRow)
 
     def test_real_spool_refuses_to_run(self):
         with pytest.raises(RuntimeError, match="TransactionTestCase"), real_spool(*ACCESS):

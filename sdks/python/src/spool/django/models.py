@@ -1,3 +1,6 @@
+# Django's fields take no type arguments at run time, so reading a bare annotation would raise.
+# ruff: noqa: UP037
+
 from typing import TYPE_CHECKING
 
 from django.db import models
@@ -24,12 +27,12 @@ class OutboxRow(models.Model):
     migration leaves the table in place.
     """
 
-    id: models.BigAutoField[int, int] = models.BigAutoField(primary_key=True)
-    queue: models.CharField[str, str] = models.CharField(max_length=100)
+    id: "models.BigAutoField[int, int]" = models.BigAutoField(primary_key=True)
+    queue: "models.CharField[str, str]" = models.CharField(max_length=100)
     thread_id = ThreadIdField(null=True)
-    task: models.TextField[str, str] = models.TextField()
-    created_at_ms: models.BigIntegerField[int, int] = models.BigIntegerField()
-    retry_at_ms: models.BigIntegerField[int, int] = models.BigIntegerField(db_default=0)
+    task: "models.TextField[str, str]" = models.TextField()
+    created_at_ms: "models.BigIntegerField[int, int]" = models.BigIntegerField()
+    retry_at_ms: "models.BigIntegerField[int, int]" = models.BigIntegerField(db_default=0)
     refusal: _TextField = models.TextField(null=True)
 
     class Meta:
