@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from functools import partial, wraps
 
 import httpx
+import httpx2
 import pytest
 
 from spool import NewTask, Worker
@@ -245,6 +246,11 @@ def test_fails_a_returned_response_without_its_secrets(form):
     with pytest.raises(Exception, match=r"status 503\.$") as caught:
         run(form(lambda: httpx.Response(503, request=request, text="hunter2")))
     assert "hunter2" not in str(caught.value)
+
+
+def test_fails_a_returned_response_of_httpx2():
+    with pytest.raises(Exception, match=r"status 503\.$"):
+        run(lambda task: httpx2.Response(503))
 
 
 def test_a_look_of_middleware_at_the_cancellation_is_not_the_handlers():

@@ -113,8 +113,8 @@ class Worker:
         - The worker waits for the futures and coroutines in a list, a tuple or a set, and stores
           their values. A failed one fails the attempt, and one that the handler has cancelled gives
           None. The futures in a dict count only if the result has nothing but futures.
-        - An exception fails the attempt. So does a response of httpx, requests, aiohttp, urllib3 or
-          `http.client` whose status is not 2xx, 303 or 304.
+        - An exception fails the attempt. So does a response of httpx, httpx2, requests, aiohttp,
+          urllib3 or `http.client` whose status is not 2xx, 303 or 304.
         - A generator or a function is not run. The task completes with a `resultError`, unless the
           codec can encode the value.
 

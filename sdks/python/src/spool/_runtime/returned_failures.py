@@ -6,6 +6,7 @@ from operator import attrgetter
 # By name, because none of these libraries is a dependency.
 _STATUSES: dict[tuple[str, str], Callable[[object], int]] = {
     ("httpx", "Response"): attrgetter("status_code"),
+    ("httpx2", "Response"): attrgetter("status_code"),
     ("requests", "Response"): attrgetter("status_code"),
     ("aiohttp", "ClientResponse"): attrgetter("status"),
     ("urllib3", "HTTPResponse"): attrgetter("status"),
