@@ -68,7 +68,7 @@ const forwardDead = async (
   { transaction, locked }: Work,
   deaths: readonly ChangeTo<'dead'>[],
 ): Promise<void> => {
-  const copies = deaths.map((death) => forwardedCopyOf(locked, death));
+  const copies = deaths.map((death) => forwardedCopyOf({ transaction, locked }, death));
   for (const { queueId, type, attributes } of copies) {
     transaction.counters.add(queueId, 'live', 1);
     transaction.stats.add(queueId, 'enqueued');
@@ -88,7 +88,10 @@ const forwardDead = async (
   );
 };
 
-const forwardedCopyOf = (locked: LockedTasks, { task, queue, failure }: ChangeTo<'dead'>): TaskCopy => {
+const forwardedCopyOf = (
+  { transaction, locked }: Work,
+  { task, queue, failure }: ChangeTo<'dead'>,
+): TaskCopy => {
   const target = targetOf(locked, queue);
   if (target === undefined) throw new Error(`Task ${task.id} is forwarded to a queue that is not locked.`);
   const { nowMs } = locked;
@@ -120,7 +123,7 @@ const forwardedCopyOf = (locked: LockedTasks, { task, queue, failure }: ChangeTo
       expiresAtMs: null,
       inheritedKey: idempotencyKeyOf(task, task),
     },
-    isParked: false,
+    isParked: transaction.parks(target, task, nowMs, nowMs),
   };
 };
 

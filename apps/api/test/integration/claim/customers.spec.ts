@@ -10,6 +10,7 @@ import {
 } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs, withoutJobs } from '@spool/test-bed/support/jobs.js';
+import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
 import { ParkBacklogs } from '../../../src/features/leases/park-backlogs.job.js';
@@ -51,6 +52,14 @@ describe('R20: limit keys take turns', () => {
     const taken = [];
     while (taken.length < 140) taken.push(...(await here.dequeue(queue, { max })));
     expect(taken.map(({ limitKey }) => limitKey)).toEqual([...keys, ...keys]);
+  });
+
+  it('if the first task with a key is a dead task that another queue forwards', async () => {
+    const queue = await here.makeQueue();
+    await here.enqueueBatch(queue, tasksOf('---'));
+    const source = await here.makeQueue({ deadLetter: { mode: 'forward', queue } });
+    await makeDead(here, source, tasksOf('x'));
+    expect([await countParked(queue), await take(queue, 4)]).toEqual([1, '-x--']);
   });
 
   it('although new keys keep arriving', async () => {
