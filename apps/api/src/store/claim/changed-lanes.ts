@@ -31,9 +31,10 @@ const lockFreeLanes = `
 const keepEmptyLanes = `
   SELECT JSON_ARRAYAGG(JSON_OBJECT('queue', j.queue, 'hex', j.hex, 'id', 0)) INTO @spool_lanes
   FROM ${listed({})} WHERE ${firstInLane(0)} IS NULL`;
+/** The cast names its character set, because MariaDB 11.8 gives a plain cast a collation that `JSON_OBJECT` refuses. */
 const findFirstTasks = `
   SELECT JSON_ARRAYAGG(JSON_OBJECT('queue', e.queue, 'hex', e.hex, 'id', COALESCE(t.id, 0),
-    'priority', t.ready_priority, 'ready', CAST(t.ready_at AS CHAR))) INTO @spool_lanes
+    'priority', t.ready_priority, 'ready', CAST(t.ready_at AS CHAR CHARACTER SET ascii))) INTO @spool_lanes
   FROM (SELECT j.queue, j.hex, ${firstInLane(0)} AS id FROM ${listed({})} LIMIT 1000000) e
   LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = e.id`;
 const deleteEmptyLanes = `DELETE n FROM ${listed({ id: 'BIGINT' })} ${joinLanes} WHERE j.id = 0`;
