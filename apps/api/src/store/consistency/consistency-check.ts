@@ -167,8 +167,10 @@ const leaseChecks: readonly string[] = [
   // R1, R2: no member is eligible while one is in progress.
   `SELECT CONCAT('In progress, yet offered for dequeue: ', ${task('t.id')}, '.') AS sentence
    FROM leases l JOIN tasks t ON t.id = l.task_id WHERE ${withinPage('l.slot')} AND t.ready_at IS NOT NULL`,
+  // If most tasks have no thread, MariaDB 11.8 would read all tasks for each lease.
   `SELECT CONCAT('Offered for dequeue behind ', ${task('h.id')}, ', which is in progress: ', ${task('t.id')}, '.') AS sentence
-   FROM leases l JOIN tasks h ON h.id = l.task_id JOIN tasks t ON t.thread_key = h.thread_key AND t.id <> h.id
+   FROM leases l JOIN tasks h ON h.id = l.task_id
+   JOIN tasks t FORCE INDEX (tasks_line) ON t.thread_key = h.thread_key AND t.id <> h.id
    WHERE ${withinPage('l.slot')} AND t.ready_at IS NOT NULL`,
 ];
 
