@@ -64,11 +64,9 @@ export const insertDeaths = async (work: Work): Promise<void> => {
  * Enqueues a copy of each dead task into the queue named by `deadLetter.queue`. The original is kept as FORWARDED (R6,
  * R13).
  */
-const forwardDead = async (
-  { transaction, locked }: Work,
-  deaths: readonly ChangeTo<'dead'>[],
-): Promise<void> => {
-  const copies = deaths.map((death) => forwardedCopyOf({ transaction, locked }, death));
+const forwardDead = async (work: Work, deaths: readonly ChangeTo<'dead'>[]): Promise<void> => {
+  const { transaction, locked } = work;
+  const copies = deaths.map((death) => forwardedCopyOf(work, death));
   for (const { queueId, type, attributes } of copies) {
     transaction.counters.add(queueId, 'live', 1);
     transaction.stats.add(queueId, 'enqueued');
