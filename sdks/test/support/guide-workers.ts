@@ -10,7 +10,7 @@ import { inVenv, pythonEnvironment } from '../python/venv.js';
 
 const read = (page: string) => readFileSync(inRepository(page), 'utf8');
 
-/** The first example below a heading. TypeScript's is in the feature's guide, and the others are in their language's. */
+/** The first example below a heading: in the feature's guide for TypeScript, and else on the language's page. */
 export const exampleOf = (guide: string, heading: string, language: string): string => {
   const name = language.toLowerCase();
   const [page, fence] = language === 'TypeScript' ? [guide, 'ts'] : [name, name];

@@ -34,7 +34,7 @@ export class RunSignal {
     this.#unwatched(() => this.#controller.abort(reason));
   }
 
-  /** Runs a member of the signal that reads its state without telling anybody that it has fired. */
+  /** Runs `call` without counting its reads of the signal, which Node makes for its own use. */
   #unwatched<Result>(call: () => Result): Result {
     const wasRead = this.#isRead;
     const result = call();
