@@ -13,7 +13,7 @@ const places = [
     /"name": "(?:spool|@spool\/[\w-]+|spool-[\w-]+)",\s+"version": "|"@spool\/[\w-]+": "/,
   ],
   [/pom\.xml$|\.md$/, /<groupId>dev\.spool<\/groupId>\s*<artifactId>[\w-]+<\/artifactId>\s*<version>/],
-  [/\.md$/, /dist\/packages\/spool(?:[-_][a-z]+)?-/],
+  [/\.md$/, /dist\/packages\/spool(?:[-_][a-z{,}]+)?-/],
   [/^sdks\/python\/pyproject\.toml$/, /^version = "/],
   [/^docker\/helm\/spool\/(Chart|values)\.yaml$/, /^(?:version: |appVersion: '| {2}tag: ')/],
 ];

@@ -32,6 +32,7 @@ describe('The version', () => {
     'docker/helm/spool/Chart.yaml',
     'docker/helm/spool/values.yaml',
     'docs/guides/spring-boot.md',
+    'docs/guides/sync-records.md',
     'docs/install.md',
   ])('changes everywhere in %s', (file) => {
     expect(changes.get(file)).not.toContain(version);
