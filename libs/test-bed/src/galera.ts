@@ -344,6 +344,11 @@ export class GaleraCluster {
     }
   }
 
+  /** The address of each node without the proxy, to append a database name to. */
+  get nodeUrls(): string[] {
+    return this.nodes.map(({ options }) => `mysql://root@${addressOf(options.ports.sql)}/`);
+  }
+
   /** The node that the proxy selects now. */
   async writer(): Promise<GaleraNode> {
     const connection = await createConnection({ uri: this.rootUrl });

@@ -28,6 +28,7 @@ import { recordAudit } from '../../store/access/audit-log.js';
 import { type BreakerNow, hasBreaker, readBreakers, removeBreaker } from '../../store/claim/breakers.js';
 import { markChanged } from '../../store/events/changes.js';
 import { type CountedQueue, readCounters, removeCounters } from '../../store/queues/counters.js';
+import { conflictWithAdditions } from '../../store/queues/deletion-conflicts.js';
 import { removeLanes } from '../../store/claim/lanes.js';
 import { removeBucket } from '../../store/claim/limit-usage.js';
 import { removeOverrides } from '../../store/queues/overrides.js';
@@ -197,6 +198,7 @@ export class QueuesService {
       const queues = await lockAllQueues(sql);
       const current = findIn(queues, name);
       checkNoForwardingTo(name, queues, audit.caller);
+      conflictWithAdditions(sql, current.id);
       await checkEmpty(sql, current);
       await checkNoSchedule(sql, current);
       await checkNoOpenJoin(sql, current);

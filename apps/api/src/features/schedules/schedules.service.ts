@@ -38,6 +38,7 @@ import { Refusals } from '../../shared/refusals.js';
 import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/access/audit-log.js';
+import { conflictWithDeletion } from '../../store/queues/deletion-conflicts.js';
 import {
   findQueue,
   lockQueueShared,
@@ -310,6 +311,7 @@ const lockVisibleQueue = async (
 ): Promise<QueueRecord> => {
   const queue = coversQueue(caller, name) ? await lockQueueShared(sql, name) : null;
   if (queue === null) throw queueNotFound(name);
+  conflictWithDeletion(sql, queue.id);
   return queue;
 };
 

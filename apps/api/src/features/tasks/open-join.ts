@@ -4,6 +4,7 @@ import type { TaskTransaction } from '../../core/transaction/task-transactions.j
 import { type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
 import { insertJoin } from '../../store/joins/joins.js';
+import { conflictWithDeletion } from '../../store/queues/deletion-conflicts.js';
 import { lockQueueShared, type QueueRecord, threadScopeOf } from '../../store/queues/queues.js';
 
 /**
@@ -21,6 +22,7 @@ export const openJoin = async (
   const finalQueue = coversQueue(caller, name) ? await lockQueueShared(sql, name) : null;
   if (finalQueue === null) throw queueNotFound(name);
   if (threadId !== null && threadScopeOf(finalQueue) === 0) requireSharedThreads(caller);
+  if (finalQueue.id !== queue.id) conflictWithDeletion(sql, finalQueue.id);
   return await insertJoin(sql, join, { queueId: queue.id, finalQueueId: finalQueue.id });
 };
 

@@ -85,6 +85,10 @@ export const addToCounters = (sql: Sql, shard: number, delta: CounterDelta): voi
   if (rows.length > 0) sql.defer(upsertCounters, [rows]);
 };
 
+/** Adds to a queue's number of live tasks, once in each of the shards. */
+export const addToLive = (sql: Sql, queueId: number, shards: readonly number[], count: number): void =>
+  sql.defer(upsertCounters, [shards.map((shard) => [queueId, shard, count, 0, 0, 0, 0])]);
+
 interface CounterRow {
   queue_id: number;
   live: string | number;
