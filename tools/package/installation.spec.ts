@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { findFreePort } from '@spool/test-bed/replica.js';
 import { expectToWork } from './expect-to-work.js';
 import { endStarter, start, stopAll } from './installed-server.js';
-import { makeProject, packAll, run } from './support.js';
+import { expectLicenceAndLinks, makeProject, packAll, run } from './support.js';
 
 jest.setTimeout(900_000);
 
@@ -21,6 +21,7 @@ describe('The package spool', () => {
       readFileSync(path.join(installed, 'dist/spool/apps/api/dist/third-party-licences.txt'), 'utf8'),
     ).toContain('fastify ');
     expect(files).toContain('dist/spool/sbom.cdx.json');
+    expectLicenceAndLinks(folder, 'spool');
     await expectToWork(folder);
     expect(await run(folder, 'npx', '--no', 'spool', 'demo')).toContain('yes');
   });

@@ -1,7 +1,7 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { makeProject, packAll, root, run } from './support.js';
+import { expectLicenceAndLinks, makeProject, packAll, root, run } from './support.js';
 
 jest.setTimeout(600_000);
 
@@ -25,16 +25,6 @@ const outputsOf = async (folder: string, program: string): Promise<string[]> => 
   const options = ['--ignoreConfig', '--strict', '--skipLibCheck', '--module', 'node20'];
   await run(folder, tool('tsc'), ...options, 'use.cts', 'use.mts');
   return [await run(folder, 'node', 'use.cjs'), await run(folder, 'node', 'use.mjs')];
-};
-
-const expectLicenceAndLinks = (folder: string, name: string): void => {
-  const installed = path.join(folder, 'node_modules', name);
-  expect(readFileSync(path.join(installed, 'LICENSE'), 'utf8')).toContain('MIT License');
-  const links =
-    readFileSync(path.join(installed, 'README.md'), 'utf8').match(/(?<=\]\()[^\s:#)]+(?=[#)])/g) ?? [];
-  expect(links.filter((link) => link.startsWith('..') || !existsSync(path.join(installed, link)))).toEqual(
-    [],
-  );
 };
 
 const nest = ['@nestjs/common@12.9.0', '@nestjs/core@12.9.0', 'reflect-metadata@0.2.2', 'rxjs@7.8.2'];

@@ -36,6 +36,9 @@ function readManifest(project) {
   );
 }
 
+const inlineLink = /\[([^\]\n]+)\]\(([^\s:#)]+)(?:#[^\s)]*)?\)/g;
+const linkDefinition = /^\[([^\]\n]+)\]: ([^\s:#]+)(?:[# ].*)?\n/gm;
+
 /**
  * A link to a file that the package does not have becomes its text, with the file's place in the repository.
  *
@@ -47,14 +50,18 @@ function replaceOutsideLinks(folder, project) {
     (name) => name.endsWith('.md') && !name.startsWith('dist/'),
   );
   for (const page of pages) {
-    const text = readFileSync(path.join(folder, page), 'utf8').replaceAll(
-      /\[([^\]\n]+)\]\(([^\s:#)]+)(?:#[^\s)]*)?\)/g,
-      (link, /** @type {string} */ label, /** @type {string} */ target) => {
-        const file = path.join(path.dirname(page), target);
-        if (!file.startsWith('..') && existsSync(path.join(folder, file))) return link;
-        return `${label} (\`${path.join(project, file)}\` in the repository)`;
-      },
-    );
+    /** @type {(link: string, label: string, target: string) => string} */
+    const replacementOf = (link, label, target) => {
+      const file = path.join(path.dirname(page), target);
+      if (!file.startsWith('..') && existsSync(path.join(folder, file))) return link;
+      return `${label} (\`${path.join(project, file)}\` in the repository)`;
+    };
+    let text = readFileSync(path.join(folder, page), 'utf8').replaceAll(inlineLink, replacementOf);
+    for (const [definition, label = '', target = ''] of text.matchAll(linkDefinition)) {
+      const link = `[${label}]`;
+      const replacement = replacementOf(link, label, target);
+      if (replacement !== link) text = text.replace(definition, '').replaceAll(link, replacement);
+    }
     writeFileSync(path.join(folder, page), text);
   }
 }

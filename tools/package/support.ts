@@ -1,10 +1,11 @@
 // @builds package
 import { execFile } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { expect } from '@jest/globals';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -42,4 +43,22 @@ export const packAll = async (): Promise<(name: string) => string> => {
   await run(root, process.execPath, 'tools/package/pack.mjs', folder);
   const files = readdirSync(folder);
   return (name) => path.join(folder, files.find((file) => new RegExp(`^${name}-\\d`).test(file)) ?? name);
+};
+
+/** Checks that an installed package has the licence, and every file that one of its pages links to. */
+export const expectLicenceAndLinks = (folder: string, name: string): void => {
+  const installed = path.join(folder, 'node_modules', name);
+  expect(readFileSync(path.join(installed, 'LICENSE'), 'utf8')).toContain('MIT License');
+  const targets = readdirSync(installed, { recursive: true, encoding: 'utf8' })
+    .filter((file) => /^(?!dist\/|node_modules\/).*\.md$/.test(file))
+    .flatMap((page) =>
+      (
+        readFileSync(path.join(installed, page), 'utf8')
+          .replaceAll(/^ *```.*?^ *```$/gms, '')
+          .match(/(?<=\]\(|^\[[^\]\n]+\]: )[^\s:#)]+(?=[\s#)])/gm) ?? []
+      ).map((link) => path.join(path.dirname(page), link)),
+    );
+  expect(targets.filter((file) => file.startsWith('..') || !existsSync(path.join(installed, file)))).toEqual(
+    [],
+  );
 };
