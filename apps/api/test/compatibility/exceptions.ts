@@ -11,28 +11,7 @@ interface Exception {
   readonly changelog: string;
 }
 
-const exceptions: readonly Exception[] = [
-  {
-    guard: 'limits',
-    matches: /^auditEntriesSearched is removed$/,
-    changelog: 'is not limited to the latest 2,000 entries',
-  },
-  {
-    guard: 'settings',
-    matches: /^SPOOL_DATABASE_TLS: the default off became $/,
-    changelog: 'A database on another host that offers TLS',
-  },
-  {
-    guard: 'python',
-    matches: /Client\.enqueue_join\(wait_for_dead\): Parameter default was changed$/,
-    changelog: 'A join waits for its dead tasks.',
-  },
-  {
-    guard: 'python',
-    matches: /JsonCodec\.(__init__|expect_serialized): Public object was removed$/,
-    changelog: '`JsonCodec` has no `expect_serialized`.',
-  },
-];
+const exceptions: readonly Exception[] = [];
 
 /** Whether the changelog's first section, which the next release gets, has these words. */
 export const isInChangelog = (words: string): boolean =>

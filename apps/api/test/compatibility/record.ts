@@ -17,11 +17,11 @@ import { documentedLabels, parseMetrics } from './metrics.js';
 import type { OpenApi } from './openapi.js';
 import { pathsToRead, readerOf } from './reads.js';
 import { writeRelease } from './releases.js';
-import { bodyOf, firstCredentials, Scenario } from './scenario.js';
+import { bodyOf, firstCredentials, reasonToPrune, Scenario } from './scenario.js';
 import { parseSettings } from './settings.js';
 import { StoredDatabase } from './stored-database.js';
 
-/** Longer than the interval of every job of a replica. */
+/** Longer than the interval of every job of a replica. Pruning old records can take twice as long. */
 const jobsMs = 6_000;
 
 const addressOf = (server: Server): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -78,7 +78,10 @@ const fill = async (database: StoredDatabase, withReplica: WithReplica) => {
   const secrets = await withReplica(environment, async ({ url }) => {
     const scenario = new Scenario(url);
     const written = await scenario.run();
-    await pause(jobsMs);
+    await database.query(
+      `UPDATE operations SET finished_at = finished_at - INTERVAL 31 DAY WHERE reason = '${reasonToPrune}'`,
+    );
+    await pause(2 * jobsMs);
     // A job empties error_group_changes within a second, unless this row is locked.
     await database.query('BEGIN; SELECT * FROM error_group_folds FOR UPDATE');
     await scenario.die('last', { threadId: 'last' });

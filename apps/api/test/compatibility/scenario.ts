@@ -23,6 +23,9 @@ export const firstCredentials = {
 /** A payload that changes if it is parsed and written again. */
 export const exactPayload = '{"id":1541815603606036481,"price":19.90}';
 
+/** The reason of an operation that the recording makes a month old, so that only the audit log keeps its task. */
+export const reasonToPrune = 'long ago';
+
 const hourMs = 3_600_000;
 const operatorPassword = 'pässword of an operator 🧵';
 const text = 'Grüße 🧵 \'single\' "double" \\ \n <b>';
@@ -47,6 +50,7 @@ export class Scenario {
   async run(): Promise<Secrets> {
     const access = await this.writeAccess();
     await this.writeEndedTasks();
+    await this.writeOperationToPrune();
     await this.writeLiveTasks();
     await this.writeLimitsAndHolds();
     await this.writeSchedules();
@@ -60,6 +64,7 @@ export class Scenario {
     await this.writeGroupCanaries();
     await this.writeOverrides();
     await this.writeSuspect();
+    await this.writeVersions();
     return { ...access, leases: this.leases, repeatable: this.repeatable };
   }
 
@@ -160,6 +165,14 @@ export class Scenario {
     });
   }
 
+  private async writeOperationToPrune(): Promise<void> {
+    await this.putQueue('audited');
+    await this.die('audited');
+    const operation = { action: 'delete', filter: { queue: 'audited' }, reason: reasonToPrune };
+    const { id } = await this.post('/v1/operations', operation);
+    await this.untilRead<{ state: string }>(`/v1/operations/${id}`, ({ state }) => state === 'completed');
+  }
+
   private async untilRead<Body>(path: string, holds: (body: Body) => boolean): Promise<Body> {
     for (let reads = 0; reads < 300; reads += 1) {
       const body = await bodyOf<Body>(this.call, 'GET', path);
@@ -186,6 +199,7 @@ export class Scenario {
     await this.enqueue('repairs', { threadId: 'account-1' });
     await this.enqueue('orders', { threadId: 'retried', delayMs: 2 * hourMs });
     await this.enqueueRepeatably({ dedupKey: 'invoice-7' });
+    await this.enqueueRepeatably({ dedupKey: 'invoice-9', outboxKey: 'row-9' });
   }
 
   private async writeLimitsAndHolds(): Promise<void> {
@@ -341,6 +355,22 @@ export class Scenario {
     this.leases.push({ id, leaseToken });
   }
 
+  /** A superseded task that has ended, another that still runs, and a task that a worker has released. */
+  private async writeVersions(): Promise<void> {
+    await this.putQueue('versions');
+    const versionOf = (key: string) => ({ threadId: key, dedupKey: key, dedupMode: 'replace' });
+    const older = await this.lease('versions', versionOf('replaced'));
+    await this.enqueue('versions', versionOf('replaced'));
+    await this.post(`/v1/tasks/${older.id}/fail`, { leaseToken: older.leaseToken, error: { message: text } });
+    const request = { workerId: 'versions' };
+    const [newer] = (await this.post<{ tasks: LeasedTask[] }>('/v1/queues/versions/dequeue', request)).tasks;
+    await this.post(`/v1/tasks/${newer.id}/complete`, { leaseToken: newer.leaseToken, resultError: text });
+    this.leases.push(await this.lease('versions', versionOf('superseded')));
+    await this.enqueue('versions', versionOf('superseded'));
+    const { id, leaseToken } = await this.lease('versions', versionOf('released'));
+    await this.post(`/v1/tasks/${id}/release`, { leaseToken });
+  }
+
   private async writeSchedules(): Promise<void> {
     await this.putQueue('reports');
     const specs = {
@@ -362,6 +392,12 @@ export class Scenario {
       // Spool may refuse the last two.
       if (status >= 300 && ['interval', 'nightly'].includes(name)) throw new Error(JSON.stringify(body));
     }
+    // This schedule runs only its latest missed time, so it is due just once in the 26 hours that the test skips.
+    await this.put('/v1/schedules/defaults', {
+      queue: 'reports',
+      task: { payload: null, type: 'defaults' },
+      specs: [{ cron: `0 ${(new Date().getUTCHours() + 12) % 24} * * *` }],
+    });
     await this.post('/v1/schedules/nightly/trigger', {});
   }
 }
