@@ -389,7 +389,8 @@ export const featureControls: readonly Control[] = [
   },
   {
     name: 'each claim begins a round with the first key',
-    layers: wrongEngine('ring.js', 'if (isInRound(round, key))', 'if (false)'),
+    // The walk over the lanes and the dealing both follow the round, so the bug must reach both.
+    layers: wrongEngine('ring.js', 'key.place <= lastPlace && comparePlaces(key, after) > 0', 'false'),
     reason: /^R20: a worker got task \d+ \((?!no key).* out of turn, in place of task \d+ \((?!no key)/,
     trouble: 'none',
     workload: 'turns',
