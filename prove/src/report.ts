@@ -110,7 +110,7 @@ const violationsTable = ({ findings, counts }: RunTotals): string =>
     ['violation', 'count'],
     violations.map(({ name, matches }) => [name, number(findings.filter(matches).length)]),
   ) +
-  `\n\nThe run had ${number(counts.tasks)} tasks. The checker examined ${number(counts.threads)} histories, of which ${number(counts.undecided)} were undecided.`;
+  `\n\nThe run had ${number(counts.tasks)} tasks. The checker examined ${number(counts.threads)} histories, and could not decide ${number(counts.undecided)} of them.`;
 
 const verdictText = ({ stage, result }: StageRun): string => {
   const verdict = verdictOf(stage, result);
