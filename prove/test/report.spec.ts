@@ -35,7 +35,7 @@ describe('The report', () => {
     const counts = { tasks: 700, operations: 1_200, threads: 40, undecided: 1 };
     const text = renderDetails([stageRun({ counts }), stageRun({ counts })], environment);
     expect(text).toContain(
-      'The run had 1,400 tasks. The checker examined 80 histories, of which 2 were undecided.',
+      'The run had 1,400 tasks. The checker examined 80 histories, and could not decide 2 of them.',
     );
     expect(text).toContain('| traffic | mariadb 10.11.19 | 7 | 60 | 1,200 | 0 | 0 | 0 | held |');
     expect(text).toContain('deadlock 6.');
