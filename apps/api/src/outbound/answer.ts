@@ -89,8 +89,7 @@ export const answerTo = (
     );
     sent.once('socket', (socket) => {
       wasClosed = !socket.writable;
-      if (sent.reusedSocket || sent.protocol === 'http:') isConnected = true;
-      else socket.once('secureConnect', () => (isConnected = true));
+      isConnected = true;
     });
     sent.on('error', (error: NodeJS.ErrnoException) => {
       const { message, syscall } = error;

@@ -5,6 +5,7 @@ import type { Duplex } from 'node:stream';
 import { limits } from '@spool/contracts';
 import { type AddressGuard, hostOf, portOf } from './address-guard.js';
 import { dial } from './dial.js';
+import { untilSecure } from './handshake.js';
 import { connectToProxy, openTunnel } from './proxy.js';
 
 /**
@@ -90,12 +91,16 @@ export class Connections {
     // Save the agent's original method. For HTTPS, it wraps a given socket in TLS and resumes TLS sessions.
     const secure = agent.createConnection.bind(agent);
     agent.createConnection = (given: ClientRequestArgs & ConnectOptions, opened) => {
-      const finish = (socket: Socket): Duplex => {
+      const signal = AbortSignal.timeout(Math.ceil(given.connectTimeoutMs ?? 0));
+      const finish = async (socket: Socket): Promise<Duplex> => {
+        if (!isSecure) return socket;
         const withSocket = { ...given, socket };
-        return (isSecure ? secure(withSocket) : null) ?? socket;
+        const secured = secure(withSocket) ?? socket;
+        await untilSecure(secured, signal);
+        return secured;
       };
       const report = opened as (error: unknown, socket?: Duplex) => void;
-      this.open(AbortSignal.timeout(Math.ceil(given.connectTimeoutMs ?? 0)))
+      this.open(signal)
         .then(finish)
         .then((socket) => report(null, socket), report);
       return undefined;

@@ -6,6 +6,7 @@ import { connect } from 'node:tls';
 import { messageOf } from '../shared/error-message.js';
 import { type AddressGuard, hostOf, portOf } from './address-guard.js';
 import { dial } from './dial.js';
+import { untilSecure } from './handshake.js';
 
 export const proxyHeadersOf = ({ username, password }: URL): Record<string, string> =>
   username === '' && password === ''
@@ -24,10 +25,7 @@ export const connectToProxy = async (
     const socket = await dial(await guard.resolve(host), portOf(proxy), signal);
     if (proxy.protocol === 'http:') return socket;
     const secured = connect({ socket, host, ...(isIP(host) === 0 && { servername: host }) });
-    const giveUp = (): void => void secured.destroy(new Error('No handshake in time.'));
-    signal.addEventListener('abort', giveUp);
-    await new Promise((resolve, reject) => secured.on('error', reject).once('secureConnect', resolve));
-    signal.removeEventListener('abort', giveUp);
+    await untilSecure(secured, signal);
     return secured;
   } catch (error) {
     const cause = messageOf(error);
