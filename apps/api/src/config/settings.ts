@@ -160,7 +160,7 @@ export const environmentSchema = z
     SPOOL_DATABASE_POOL_SIZE: wholeNumber(2, 1_000)
       .default(10)
       .describe(
-        'The size of the main pool of database connections in each replica. A replica has a second pool of three connections for checks of credentials, health checks and keepalives.',
+        'The size of the main pool of database connections in each replica. A replica opens up to six more connections, for example for health checks and keepalives.',
       ),
     SPOOL_DATABASE_WAIT_MS: wholeNumber(0, 3_600_000, 'ms')
       .default(60_000)
