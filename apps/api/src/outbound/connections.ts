@@ -44,6 +44,8 @@ export class Connections {
   private readonly reusing: Lent;
   /** Opens a connection for each request. */
   readonly fresh: Lent;
+  /** The connections that are still being opened. No agent knows them yet. */
+  private readonly opening = new Set<AbortController>();
   private trial: Agent | null = null;
   private isReusing = false;
   private nextTrialAtMs = 0;
@@ -74,6 +76,7 @@ export class Connections {
 
   /** Ends the connections, and the requests on them. */
   close(): void {
+    for (const attempt of this.opening) attempt.abort();
     for (const agent of [this.reusing.agent, this.fresh.agent, this.trial]) agent?.destroy();
   }
 
@@ -91,7 +94,10 @@ export class Connections {
     // Save the agent's original method. For HTTPS, it wraps a given socket in TLS and resumes TLS sessions.
     const secure = agent.createConnection.bind(agent);
     agent.createConnection = (given: ClientRequestArgs & ConnectOptions, opened) => {
-      const signal = AbortSignal.timeout(Math.ceil(given.connectTimeoutMs ?? 0));
+      const attempt = new AbortController();
+      const { signal } = attempt;
+      const timer = setTimeout(() => attempt.abort(), Math.ceil(given.connectTimeoutMs ?? 0)).unref();
+      this.opening.add(attempt);
       const finish = async (socket: Socket): Promise<Duplex> => {
         if (!isSecure) return socket;
         const withSocket = { ...given, socket };
@@ -100,9 +106,13 @@ export class Connections {
         return secured;
       };
       const report = opened as (error: unknown, socket?: Duplex) => void;
-      this.open(signal)
+      void this.open(signal)
         .then(finish)
-        .then((socket) => report(null, socket), report);
+        .then((socket) => report(null, socket), report)
+        .finally(() => {
+          clearTimeout(timer);
+          this.opening.delete(attempt);
+        });
       return undefined;
     };
     return agent;

@@ -49,4 +49,18 @@ describe('A request over TLS', () => {
     await closed;
     server.close();
   });
+
+  it('ends at once if its endpoint is closed during the handshake', async () => {
+    const server = createServer().listen(0, '127.0.0.1').unref();
+    await once(server, 'listening');
+    const endpoint = new Endpoint(`https://127.0.0.1:${server.address().port}/`, guard);
+    const result = endpoint.post({ headers: {}, body: Buffer.from('{}'), timeoutMs: 3_600_000 });
+    const [socket] = await once(server, 'connection');
+    await once(socket, 'data');
+    const closed = once(socket, 'close');
+    endpoint.close();
+    expect(await result).toMatchObject({ kind: 'unreachable' });
+    await closed;
+    server.close();
+  });
 });
