@@ -14,6 +14,7 @@ import { setUpFolder, until } from '@spool/test-bed/support/eventually.js';
 import { codeBlocksOf, codeOf } from '@spool/test-bed/support/manual.js';
 import { forAllTests, freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import * as fc from 'fast-check';
+import { createConnection } from 'mysql2/promise';
 import { Pool } from 'pg';
 import { commandLine, type Run } from './support/command-line.js';
 import { password, shopKinds, startShopServer } from '@spool/test-bed/support/shop-server.js';
@@ -71,6 +72,28 @@ it.each([
     .finally(() => server.close());
 
   expect(stderr).toMatch(message);
+});
+
+// The server blocks a host after `max_connect_errors` such handshakes, and only a successful sign-in resets the count.
+it('abandons no handshake with a MariaDB without TLS', async () => {
+  const server = await DatabaseServer.start('mariadb', undefined, ['--skip-ssl']);
+  const administrator = await createConnection({ uri: server.url });
+  const countConnections = async () =>
+    Number((await administrator.query("SHOW GLOBAL STATUS LIKE 'Connections'"))[0][0].Value);
+  try {
+    const before = await countConnections();
+    const { stderr } = await commandLine({
+      SPOOL_URL: spool.url,
+      SPOOL_API_KEY: spool.apiKey,
+      SPOOL_OUTBOX_DATABASE_URL: `${server.url}?ssl-mode=PREFERRED`,
+      SPOOL_OUTBOX_DATABASE_PASSWORD: 'outdated',
+    }).run(['relay', 'refused']);
+
+    expect(stderr).toMatch(/outbox database: Access denied/);
+    expect(await countConnections()).toBe(before + 1);
+  } finally {
+    await administrator.end().finally(() => server.close());
+  }
 });
 
 describe.each(shopKinds)('The relay on %s', (kind) => {

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { isNativeError } from 'node:util/types';
+import { whenServerOffersNoTls } from '@spool/contracts/database-url';
 import { type Connection, type ConnectionOptions, createConnection } from 'mysql2/promise';
 import { DataSource, type DataSourceOptions, getMetadataArgsStorage } from 'typeorm';
 import { type Config, ConfigError } from '../config/config.js';
@@ -23,7 +24,6 @@ import {
 } from './server/settings.js';
 import type { Migration } from './migrations/index.js';
 import type { Sql } from './pipelined-session.js';
-import { whenServerOffersNoTls } from './server-greeting.js';
 import { statementText } from './statement-text.js';
 import driver, { type Connection as DriverConnection, type Pool, type PoolOptions } from 'mysql2';
 

@@ -8,6 +8,8 @@ export const responseTimeoutSeconds = 30;
 
 /** A connection on which each statement commits at once. */
 export interface Connection {
+  /** True if the driver went on in plain text, because TLS was optional and the server offered none. */
+  readonly lacksTls?: boolean;
   query(statement: string): Promise<unknown>;
   end(): Promise<void>;
 }

@@ -8,7 +8,7 @@ import { prefix, type Warn } from './tls.js';
 const drivers = { mysql: () => import('./mysql.js'), postgres: () => import('./postgres.js') };
 const goodbyeMs = 1_000;
 
-/** An attempt without TLS needs a second socket. Null once the connection is given up. */
+/** PostgreSQL's attempt without TLS needs a second socket. Null once the connection is given up. */
 interface SocketHolder {
   socket: Socket | null;
 }
@@ -23,9 +23,8 @@ const reasonOf = (error: unknown): string =>
   error instanceof AggregateError ? error.errors.map(messageOf).join(', ') : messageOf(error);
 
 /** PostgreSQL has a code for each error, and 28000 is that of a kind of connection that it does not allow. */
-const mayConcernTls = (error: unknown, dialect: Dialect): boolean => {
+const mayConcernTls = (error: unknown): boolean => {
   if (!(error instanceof Error) || error instanceof AggregateError) return false;
-  if (dialect === 'mysql') return 'code' in error && error.code === 'HANDSHAKE_NO_SSL_SUPPORT';
   if ('severity' in error && 'code' in error) return error.code === '28000';
   return !('syscall' in error && (error.syscall === 'connect' || error.syscall === 'getaddrinfo'));
 };
@@ -95,19 +94,25 @@ export class Database implements OutboxDriver<never> {
     const { connect } = await drivers[this.dialect]();
     if (holder.socket === null) throw new Error('The connection is closed.');
     try {
-      return await connect(settings, holder.socket);
+      const connection = await connect(settings, holder.socket);
+      if (connection.lacksTls === true) this.#warnOfPlainText('The server offers no TLS.');
+      return connection;
     } catch (error) {
-      if (settings.tls?.isOptional !== true || !mayConcernTls(error, this.dialect) || holder.socket === null)
-        throw error;
+      const mayTryPlainText = this.dialect === 'postgres' && settings.tls?.isOptional === true;
+      if (!mayTryPlainText || !mayConcernTls(error) || holder.socket === null) throw error;
       holder.socket.destroy();
       holder.socket = new Socket();
       const connection = await connect({ ...settings, tls: null }, holder.socket).catch((second: unknown) =>
         Promise.reject(new AggregateError([error, second])),
       );
-      this.warn(
-        `The connection to the outbox database is not encrypted. Set ${prefix}_TLS=required to forbid that. TLS failed with: ${reasonOf(error)}`,
-      );
+      this.#warnOfPlainText(`TLS failed with: ${reasonOf(error)}`);
       return connection;
     }
+  }
+
+  #warnOfPlainText(reason: string): void {
+    this.warn(
+      `The connection to the outbox database is not encrypted. Set ${prefix}_TLS=required to forbid that. ${reason}`,
+    );
   }
 }

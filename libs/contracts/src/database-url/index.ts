@@ -3,6 +3,7 @@
  * which schemes and parameters it accepts, because the same parameter can mean different things to them: the service
  * verifies only the certificate for `ssl_ca`, and the relay also verifies the host name.
  */
+export { whenServerOffersNoTls } from './server-greeting.js';
 export {
   defaultTlsMode,
   strictest,
