@@ -76,18 +76,19 @@ describe('the first steps', () => {
     const others = ['b', 'c', 'd'];
     for (const name of ['a', ...others]) await queues.put(name, {});
     await expectNoSteps();
-    for (const name of others) await queues.delete(name);
 
+    // The open page follows each change, so the next sign of use comes before the last one goes.
     const batch = await tasks.enqueueBatch(
       'a',
       Array.from({ length: 101 }, () => ({ payload: 1 })),
     );
+    for (const name of others) await queues.delete(name);
     await expectNoSteps();
-    await tasks.deleteBatch(batch.tasks.map(({ id }) => id));
 
     await stage.spool.database.write((sql) =>
       sql.change("UPDATE queues SET created_at = created_at - INTERVAL 25 HOUR WHERE name = 'a'", []),
     );
+    await tasks.deleteBatch(batch.tasks.map(({ id }) => id));
     await expectNoSteps();
     await queues.delete('a');
   });

@@ -93,6 +93,8 @@ it('A temporary limit says what applies after its end', async () => {
 it('Many overrides have pages and a filter', async () => {
   const queue = await calls().makeQueue();
   for (let index = 10; index < 32; index += 1) await pause(queue, `key-${index}`);
+  // Spool caches its problems, and one that appears on the open page moves the table.
+  await until('the problem', async () => (await stage.client.problems.list({ queue })).items.length > 0);
   const page = await stage.open(`/queues/${queue}`);
   await expectSoundPage(page, table);
   await page.getByRole('button', { name: 'Next', exact: true }).click();
