@@ -116,11 +116,15 @@ describe('The worker on that page', () => {
     expect(Object.values(faults).flat()).toEqual([]);
   });
 
-  it.each<[string, Options]>([
-    ['keepalives hang', { leaseMs: shortLeaseMs, faults: { keepalive: Array<Fault>(100).fill('silent') } }],
-    ['maxRunMs is shorter than the timeout', { maxRunMs: shortLeaseMs }],
-  ])('stops its handler while it still has the lease, when %s', async (_title, options) => {
-    const { first, worker } = await startOn([endless], options);
+  it.each<[string, Options, Fault[]]>([
+    ['keepalives hang', { leaseMs: shortLeaseMs }, Array<Fault>(100).fill('silent')],
+    ['maxRunMs is shorter than the timeout', { maxRunMs: shortLeaseMs }, []],
+  ])('stops its handler while it still has the lease, when %s', async (_title, options, faults) => {
+    const keepalive: Fault[] = [];
+    const { first, worker } = await startOn([endless], { ...options, faults: { keepalive } });
+    // After a slow dequeue, the handler starts only if a keepalive succeeds. So the faults begin after the start.
+    await worker.untilPrinted(`started ${first}`);
+    keepalive.push(...faults);
     await worker.untilPrinted(`stopped ${first}`);
     expect((await read(first)).state).toBe('IN_PROGRESS');
   });
