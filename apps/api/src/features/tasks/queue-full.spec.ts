@@ -11,10 +11,14 @@ it.each([
   ['are partly duplicates', [[added, duplicate]], false],
   ['partly fail', [[added], new Error('lost')], false],
   ['fill the room although one fails', [new Error('lost'), [added, added]], true],
-  ['find the queue full themselves', [full], true],
+  ['find the queue full themselves', [full], false],
 ])('L8: a refusal behind calls that %s', async (_, outcomes, isConfirmed) => {
   const calls = outcomes.map((one) => (one instanceof Error ? Promise.reject(one) : Promise.resolve(one)));
   await Promise.allSettled(calls);
   const responses = new WeakMap(calls.map((call) => [call, call]));
   expect(await new QueueFull(queue, 2, { tasks: 2, calls }).isConfirmed(responses)).toBe(isConfirmed);
+});
+
+it('L8: a refusal by a queue that had no room is confirmed', async () => {
+  expect(await full.isConfirmed(new WeakMap())).toBe(true);
 });

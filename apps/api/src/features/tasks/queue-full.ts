@@ -27,17 +27,15 @@ export class QueueFull extends SpoolError {
 
   /**
    * Whether the queue has really become full. A refusal rolls back the calls that were to fill the queue. When those
-   * calls run again, they can fail or turn out to be duplicates.
+   * calls run again, they can fail or turn out to be duplicates. It proves nothing if they find the queue full, because
+   * the call that has filled it may have stored the refused call's dedup key.
    */
   async isConfirmed(responses: WeakMap<object, Promise<readonly EnqueuedTask[]>>): Promise<boolean> {
     let room = this.#lastRoom.tasks;
     for (const call of this.#lastRoom.calls) {
       if (room <= 0) break;
-      try {
-        room -= (await responses.get(call))?.filter(({ deduplicated }) => !deduplicated).length ?? 0;
-      } catch (error) {
-        if (error instanceof QueueFull) return true;
-      }
+      const stored = await responses.get(call)?.catch(() => []);
+      room -= stored?.filter(({ deduplicated }) => !deduplicated).length ?? 0;
     }
     return room <= 0;
   }
