@@ -1,10 +1,17 @@
 import type { OnApplicationBootstrap } from '@nestjs/common';
 import type { ModulesContainer } from '@nestjs/core';
-import type { SpoolClient } from '@spool/client';
+import { SpoolShutdownModule } from './shutdown.js';
 
-/** The module whose hooks Nest calls last at the start, and first at the shutdown. */
-const lastModuleOf = (modules: ModulesContainer) =>
-  [...modules.values()].sort((left, right) => right.distance - left.distance).at(-1);
+/**
+ * The module after whose hooks the start is complete. That is the root, unless the root is global: Nest then calls it
+ * early, and only `SpoolShutdownModule` is sure to come last.
+ */
+const lastModuleOf = (modules: ModulesContainer) => {
+  // Nest's own core module is the first.
+  const [, root] = modules.values();
+  if (root?.isGlobal === false) return root;
+  return [...modules.values()].find(({ metatype }) => metatype === SpoolShutdownModule);
+};
 
 /**
  * Calls `start` after every other `onApplicationBootstrap`, as a part of the application's start. Nest has no hook for
@@ -29,24 +36,4 @@ export const afterBootstrap = (
     await start();
   };
   return true;
-};
-
-/**
- * Calls `act` when the shutdown begins. A global module gets its own `onModuleDestroy` only after those of the
- * application have ended, so this adds a provider to the module that comes first.
- */
-export const beforeShutdown = (modules: ModulesContainer, act: () => void): void => {
-  const last = lastModuleOf(modules);
-  if (last === undefined) return;
-  const provide = Symbol('SpoolShutdown');
-  last.addProvider({ provide, useValue: { onModuleDestroy: act } });
-  // Within a module, NestJS 12 destroys the highest level first.
-  Reflect.set(last.getProviderByKey(provide), 'hierarchyLevel', Number.MAX_SAFE_INTEGER);
-};
-
-/** Calls `start` before the client waits for a task: a hook that awaits a result would else wait for ever. Returns the undoing. */
-export const beforeWaits = ({ tasks }: SpoolClient, start: () => Promise<void>): (() => void) => {
-  const waitFor = tasks.waitFor.bind(tasks);
-  tasks.waitFor = (...parameters) => start().then(() => waitFor(...parameters));
-  return () => void (tasks.waitFor = waitFor);
 };

@@ -25,7 +25,7 @@ export const Processor = (queue: string, { scope, ...options }: ProcessorOptions
 /**
  * Marks a method as the handler of one task type. Without a type, the method handles all tasks that have no other
  * handler. A method with two `@OnTask` decorators handles two types. `limits` sets the handler's own `timeoutMs` and
- * `concurrency`.
+ * `concurrency`. The application fails to start if the class is no {@link Processor}.
  *
  * Other decorators can stand above or below this one. If the handler returns an Observable, the worker subscribes to
  * it and waits for its end. The worker does not subscribe to one that is piped from a Subject, so return

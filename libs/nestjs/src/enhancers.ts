@@ -9,20 +9,23 @@ const decoratorsByKey = {
   __exceptionFilters__: '@UseFilters',
 };
 
-type Parameters = Readonly<Record<string, { readonly pipes?: readonly unknown[] }>>;
+type Parameters = Readonly<
+  Record<string, { readonly pipes?: readonly unknown[]; readonly schema?: unknown }>
+>;
 
 const decoratorsOf = (target: unknown): string[] =>
   Object.entries(decoratorsByKey)
     .filter(([key]) => listAt(key, target).length > 0)
     .map(([, decorator]) => decorator);
 
+/** The `schema` of a parameter counts, because only a pipe applies it. */
 const hasParameterPipe = (type: object, method: string): boolean =>
   Object.values((Reflect.getMetadata('__routeArguments__', type, method) ?? {}) as Parameters).some(
-    ({ pipes = [] }) => pipes.length > 0,
+    ({ pipes = [], schema }) => pipes.length > 0 || schema !== undefined,
   );
 
 /** A guard or a pipe that does not run would let a task through unchecked. */
-const checks = new Set(['@UseGuards', '@UsePipes', 'the pipe of a parameter']);
+const checks = new Set(['@UseGuards', '@UsePipes', 'the pipe or schema of a parameter']);
 
 const metadataKeysOf = (prototype: object, method: string): string[] => {
   const member = memberOf(prototype, method);
@@ -56,7 +59,7 @@ export const checkEnhancers = (
       place: `${type.name}.${method}`,
       ignored: [
         ...decoratorsOf(memberOf(type.prototype, method)),
-        ...(hasParameterPipe(type, method) ? ['the pipe of a parameter'] : []),
+        ...(hasParameterPipe(type, method) ? ['the pipe or schema of a parameter'] : []),
       ],
       isShared: isServedByNest(type.prototype, method),
     })),

@@ -6,6 +6,7 @@ import { getQueueToken } from './decorators.js';
 import { SpoolHealthIndicator } from './health-indicator.js';
 import { ConfigurableModule, optionsToken, type SpoolModuleOptions } from './module-options.js';
 import { outboxProvider, SpoolOutbox, SpoolRelay } from './outbox.js';
+import { SpoolShutdownModule } from './shutdown.js';
 import { SpoolWorkers } from './workers.js';
 
 /** A queue to inject. */
@@ -52,6 +53,9 @@ class SpoolQueuesModule {}
  * The workers start after all `onApplicationBootstrap` hooks have succeeded. If such a hook calls `enqueueAndWait` or
  * `waitFor`, they start at that moment, because the hook would otherwise wait forever.
  *
+ * The workers stop before any shutdown hook of the application runs. From then on, a wait for a task that they handle
+ * rejects after `graceMs`, or after 25 seconds if that is infinite, unless another replica has run the task.
+ *
  * The module uses the client of the package `@spool/client` or `spool`, if the application has installed one. Otherwise
  * it uses a bundled copy, which you import from `@spool/nestjs/client`, `@spool/nestjs/client/outbox` and
  * `@spool/nestjs/client/testing`.
@@ -59,7 +63,7 @@ class SpoolQueuesModule {}
  * @see `libs/nestjs/README.md`
  */
 @Module({
-  imports: [DiscoveryModule],
+  imports: [DiscoveryModule, SpoolShutdownModule],
   providers: [
     clientProvider,
     outboxProvider,

@@ -1,13 +1,29 @@
 import { AsyncResource } from 'node:async_hooks';
-import { Inject, Injectable, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
+import {
+  Inject,
+  Injectable,
+  type OnApplicationBootstrap,
+  type OnApplicationShutdown,
+  type OnModuleDestroy,
+} from '@nestjs/common';
 import { ContextIdFactory, DiscoveryService, ModuleRef, ModulesContainer } from '@nestjs/core';
-import { SpoolClient, Worker, type HandlersByType, type Logger, type TimedHandler } from '@spool/client';
-import { afterBootstrap, beforeShutdown, beforeWaits } from './bootstrap.js';
+import {
+  SpoolClient,
+  Worker,
+  type HandlersByType,
+  type Logger,
+  type Task,
+  type TimedHandler,
+} from '@spool/client';
+import { afterBootstrap } from './bootstrap.js';
 import { SpoolDeclarations } from './declarations.js';
 import { checkEnhancers } from './enhancers.js';
 import { loggerOf } from './logger.js';
 import { markedMethodsOf, marksOf, memberOf, type Metadata } from './marks.js';
 import { optionsToken, type SpoolModuleOptions } from './module-options.js';
+import { SpoolShutdownModule } from './shutdown.js';
+import { refuseStrayHandlers } from './stray-handlers.js';
+import { TaskWaits } from './task-waits.js';
 
 type Method = (this: unknown, argument: unknown) => unknown;
 
@@ -26,6 +42,12 @@ interface FoundProcessor {
   readonly options: Metadata['spool:processor'];
   readonly bind: (method: string) => (argument: unknown) => unknown;
 }
+
+/** The class of a provider's instance. Without an instance, it is the provider's class or factory. */
+const classOf = ({ instance, metatype, isAlias }: Discovered): ProviderClass | undefined => {
+  const type: ProviderClass | undefined = instance?.constructor ?? metatype ?? undefined;
+  return typeof type === 'function' && !isAlias ? type : undefined;
+};
 
 /** Undefined if each task gets an instance of its own. */
 const singleInstanceOf = (provider: Discovered): ProviderClass['prototype'] | undefined =>
@@ -61,13 +83,15 @@ export const waitingForQueue = new WeakSet<Worker>();
 /** The workers of an application that has begun its shutdown. */
 export const shuttingDown = new WeakSet<Worker>();
 
-/** Runs a worker for each `@Processor`, from the end of the application's start to its shutdown. */
+/** Runs a worker for each `@Processor`, from the end of the application's start to the beginning of its shutdown. */
 @Injectable()
-export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
+export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy, OnApplicationShutdown {
   readonly #workers = new Map<Worker, Logger>();
+  /** The queue and the handlers of each worker. */
+  readonly #served: { readonly queue: string; readonly handlers: HandlersByType }[] = [];
   #starting: Promise<void> | null = null;
   #isStopped = false;
-  #restoreClient: (() => void) | null = null;
+  #waits: TaskWaits | null = null;
 
   constructor(
     @Inject(optionsToken) private readonly options: SpoolModuleOptions,
@@ -75,6 +99,10 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
     @Inject(DiscoveryService) private readonly discovery: DiscoveryService,
     @Inject(ModuleRef) private readonly moduleRef: ModuleRef,
   ) {
+    if (discovery.getProviders().filter(({ metatype }) => metatype === SpoolWorkers).length > 1)
+      throw new Error(
+        'SpoolModule is imported more than once, which would double every worker. Import SpoolModule.forRoot or forRootAsync only in the root module. It is global, so other modules need only SpoolModule.registerQueue.',
+      );
     // The shutdown is too late to learn of it.
     const { graceMs = 0 } = options;
     if (typeof graceMs !== 'number' || !(graceMs >= 0))
@@ -90,34 +118,51 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
 
   async onApplicationBootstrap(): Promise<void> {
     if (this.options.workers === false) return;
-    const processors = this.discovery.getProviders().flatMap((provider) => this.#processorsOf(provider));
+    const providers = this.discovery.getProviders();
+    const processors = providers.flatMap((provider) => this.#processorsOf(provider));
+    refuseStrayHandlers(
+      new Set([...providers, ...this.discovery.getControllers()].flatMap((one) => classOf(one) ?? [])),
+      processors.map(({ type }) => type),
+    );
     if (processors.length === 0) return;
     for (const processor of processors) this.#add(processor);
     // Another hook may cause the start, and the handlers must not inherit its AsyncLocalStorage.
     const startAll = AsyncResource.bind(() => (this.#starting ??= this.#startAll()));
-    this.#restoreClient = beforeWaits(this.client, startAll);
+    this.#waits = new TaskWaits(this.client.tasks, {
+      start: async () => {
+        if (this.#starting === null) await startAll();
+      },
+      handles: (task) => this.#handles(task),
+      graceMs: this.options.graceMs,
+    });
+    this.moduleRef.get(SpoolShutdownModule, { strict: false }).act = () => this.onModuleDestroy();
     const modules = this.moduleRef.get(ModulesContainer, { strict: false });
-    beforeShutdown(modules, () => this.#noteShutdown());
     if (!afterBootstrap(modules, { start: startAll, onFailure: () => this.stop() })) await startAll();
   }
 
-  onModuleDestroy(): Promise<void> {
-    this.#noteShutdown();
-    return this.stop();
+  async onModuleDestroy(): Promise<void> {
+    for (const worker of this.all) shuttingDown.add(worker);
+    await this.stop();
+    this.#waits?.limit();
   }
 
-  /** Stops every worker gracefully. Await it in an `onModuleDestroy` that closes a resource of the handlers. */
+  onApplicationShutdown(): void {
+    this.#waits?.close();
+  }
+
+  /** Stops every worker gracefully. The shutdown of the application does that before it calls any of your hooks. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     await Promise.all(this.all.map((worker) => worker.stop(this.options)));
   }
 
-  #noteShutdown(): void {
-    for (const worker of this.all) shuttingDown.add(worker);
+  #handles({ queue, type }: Pick<Task, 'queue' | 'type'>): boolean {
+    return this.#served.some(
+      (one) => one.queue === queue && ['*', type ?? '*'].some((name) => Object.hasOwn(one.handlers, name)),
+    );
   }
 
   async #startAll(): Promise<void> {
-    this.#restoreClient?.();
     if (this.#isStopped) return;
     try {
       await Promise.all([...this.#workers].map(([worker, logger]) => start(worker, logger)));
@@ -133,12 +178,9 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
     const warn = (message: string): void => options.logger.warn({ queue: options.queue }, message);
     // Spool may be back before the declarations have created the queue.
     const waiting = this.moduleRef.get(SpoolDeclarations).problem === null ? {} : { waitForQueue: true };
-    const worker = new Worker({
-      ...options,
-      ...waiting,
-      client: this.client,
-      handlers: handlersOf(processor),
-    });
+    const handlers = handlersOf(processor);
+    const worker = new Worker({ ...options, ...waiting, client: this.client, handlers });
+    this.#served.push({ queue: options.queue, handlers });
     for (const { method, metadata } of methodsWith('spool:event', type)) worker.on(metadata, bind(method));
     const methods = [...methodsWith('spool:task', type), ...methodsWith('spool:event', type)];
     for (const warning of checkEnhancers(
@@ -151,8 +193,8 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   #processorsOf(provider: Discovered): FoundProcessor[] {
-    const type: ProviderClass | undefined = provider.instance?.constructor ?? provider.metatype ?? undefined;
-    if (typeof type !== 'function' || provider.isAlias) return [];
+    const type = classOf(provider);
+    if (type === undefined) return [];
     // A class decorator below `@Processor` may have replaced the class with a proxy or with another function.
     const marks = [type, provider.metatype]
       .map((marked) => marksOf('spool:processor', marked))

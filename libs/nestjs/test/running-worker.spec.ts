@@ -19,6 +19,7 @@ import { MemorySpool } from '@spool/client/testing';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { of } from 'rxjs';
+import { z } from 'zod';
 import { installClock, pass } from '../../client/test/fake-clock.js';
 import {
   OnTask,
@@ -227,7 +228,14 @@ describe('A processor', () => {
       '@UsePipes on Checked.send.',
       ({ prototype }) => UsePipes(ParseIntPipe)(prototype, 'send', { value: prototype.send }),
     ],
-    ['the pipe of a parameter on Checked.send.', ({ prototype }) => Body(ParseIntPipe)(prototype, 'send', 0)],
+    [
+      'the pipe or schema of a parameter on Checked.send.',
+      ({ prototype }) => Body(ParseIntPipe)(prototype, 'send', 0),
+    ],
+    [
+      'the pipe or schema of a parameter on Checked.send.',
+      ({ prototype }) => Body({ schema: z.string() })(prototype, 'send', 0),
+    ],
   ])('refuses the start for %s', async (what, decorate) => {
     class Base {
       helper() {}
@@ -270,7 +278,7 @@ describe('A processor', () => {
       [
         '@UseGuards on Enhanced',
         '@UseInterceptors and @UseFilters on Enhanced.send',
-        '@UsePipes and the pipe of a parameter on Enhanced.print',
+        '@UsePipes and the pipe or schema of a parameter on Enhanced.print',
       ].map(
         (what) => `The worker ignores ${what}. To wrap a handler, use the option "middleware" of @Processor.`,
       ),

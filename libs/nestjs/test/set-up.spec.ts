@@ -1,15 +1,17 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
-import { Logger, Module, type INestApplicationContext, type Provider } from '@nestjs/common';
+import { Controller, Logger, Module, type INestApplicationContext, type Provider } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { Outbox } from '@spool/client/outbox';
 import { MemorySpool } from '@spool/client/testing';
 import {
   OnTask,
+  OnWorkerEvent,
   Processor,
   SpoolHealthIndicator,
   SpoolModule,
   SpoolOutbox,
+  SpoolWorkers,
   type SpoolModuleOptions,
 } from '../src/index.js';
 
@@ -164,5 +166,68 @@ describe('The option outbox', () => {
     const outbox = (await start({ client })).get(SpoolOutbox);
     await expect(outbox.enqueue({}, 'reports', { payload: 1 })).rejects.toThrow('pass the option "outbox"');
     await expect(start({ client, outbox: { relay: true } })).rejects.toThrow('needs a "driver"');
+  });
+});
+
+describe('The start', () => {
+  const { client } = new MemorySpool({ queues: { reports: {} } });
+  const startWith = async (module: object) =>
+    (running = await NestFactory.createApplicationContext(
+      { module: ApplicationModule, imports: [SpoolModule.forRoot({ client })], ...module },
+      { logger: false, abortOnError: false },
+    ));
+
+  @Module({})
+  class FeatureModule {}
+
+  class Unmarked {
+    @OnTask()
+    report() {}
+  }
+  class Listener {
+    @OnWorkerEvent('died')
+    note() {}
+  }
+  @Controller()
+  @Processor('reports')
+  class Routes {
+    @OnTask()
+    report() {}
+  }
+
+  it.each([
+    ['Unmarked.report, which has @OnTask', { providers: [Unmarked] }],
+    ['Unmarked.report', { providers: [Reporter, { provide: 'made', useFactory: () => new Unmarked() }] }],
+    ['Listener.note, which has @OnWorkerEvent', { providers: [Reporter, Listener] }],
+    ['Routes.report', { controllers: [Routes] }],
+  ])('fails if no worker would call %s', async (what, module) => {
+    await expect(startWith(module)).rejects.toThrow(`No worker would call ${what}`);
+  });
+
+  it('accepts a provider that a processor extends, and a controller that is a provider too', async () => {
+    @Processor('reports')
+    class Marked extends Unmarked {
+      @OnTask('other')
+      override report() {}
+    }
+    const app = await startWith({ controllers: [Routes], providers: [Unmarked, Marked, Routes] });
+    expect(app.get(SpoolWorkers).all).toHaveLength(2);
+  });
+
+  it.each([
+    ['forRoot', () => SpoolModule.forRoot({ client })],
+    ['forRootAsync', () => SpoolModule.forRootAsync({ useFactory: () => ({ client }) })],
+  ])('fails for a second import: %s', async (_, second) => {
+    const feature = { module: FeatureModule, imports: [second()] };
+    await expect(startWith({ imports: [SpoolModule.forRoot({ client }), feature] })).rejects.toThrow(
+      'imported more than once',
+    );
+  });
+
+  it('accepts the result of one forRoot in two modules', async () => {
+    const spool = SpoolModule.forRoot({ client });
+    const feature = { module: FeatureModule, imports: [spool] };
+    const app = await startWith({ imports: [spool, feature], providers: [Reporter] });
+    expect(app.get(SpoolWorkers).all).toHaveLength(1);
   });
 });
