@@ -46,6 +46,44 @@ const refusePool = (given: unknown): void => {
 };
 
 /**
+ * Refuses an object that is in no transaction. It returns a promise only if it must ask the server. Otherwise the INSERT
+ * is sent at once, so that a ROLLBACK of a concurrent failure cannot get ahead of it.
+ */
+type Check<Result> = (given: Queryable<Result>) => Promise<void> | void;
+
+const refuseIf = (hasNoTransaction: boolean): void => {
+  if (hasNoTransaction)
+    throw noTransaction('a connection without a transaction', 'Begin the transaction before you enqueue.');
+};
+
+/** The flags of the MySQL protocol. Without autocommit, the INSERT itself begins a transaction. */
+const [inTransactionFlag, autocommitFlag] = [1, 2];
+
+const commitsAtOnce = (holder: unknown): boolean => {
+  const status = memberOf(holder, 'serverStatus');
+  return typeof status === 'number' && (status & (inTransactionFlag | autocommitFlag)) === autocommitFlag;
+};
+
+/** A connection knows only the status of its last response, and a BEGIN may be on its way. So a new response decides. */
+const checkMysql2: Check<readonly unknown[]> = (given) => {
+  refusePool(given);
+  if (!commitsAtOnce(memberOf(given, 'connection'))) return undefined;
+  return given.query('DO 0').then(([header]) => refuseIf(commitsAtOnce(header)));
+};
+
+const isIdle = (client: unknown): boolean => {
+  const getStatus = memberOf(client, 'getTransactionStatus');
+  return typeof getStatus === 'function' && Reflect.apply(getStatus, client, []) === 'I';
+};
+
+/** As with mysql2, a new response decides. */
+const checkPg: Check<unknown> = (given) => {
+  refusePool(given);
+  if (!isIdle(given)) return undefined;
+  return given.query('SELECT 1').then(() => refuseIf(isIdle(given)));
+};
+
+/**
  * The QueryRunner on which TypeORM would run a query of this object. With `typeorm-transactional`, the `manager` of a
  * DataSource or a repository is that of the current transaction, and the default manager queries through it too.
  */
@@ -70,12 +108,13 @@ const driverOf = <Result>(
   dialect: Dialect,
   pool: Queryable<Result>,
   rowsOf: (result: Result) => unknown,
-  check: (transaction: unknown) => void = refusePool,
+  check: Check<Result>,
 ): OutboxDriver<Queryable<Result>> => ({
   dialect,
   read: async (statement) => rowsOf(await pool.query(statement)),
   write: async (statement, values, transaction) => {
-    if (transaction !== undefined) check(transaction);
+    const checking = transaction === undefined ? undefined : check(transaction);
+    if (checking !== undefined) await checking;
     return await (transaction ?? pool).query(statement, values);
   },
 });
@@ -84,11 +123,11 @@ const driverOf = <Result>(
  * The driver for a pool of `mysql2/promise`. Pass `outbox.enqueue` the connection on which you began the transaction.
  */
 export const mysql2Driver = (pool: Queryable<readonly unknown[]>) =>
-  driverOf('mysql', pool, ([rows]) => rows);
+  driverOf('mysql', pool, ([rows]) => rows, checkMysql2);
 
 /** The driver for a pool of `pg`. Pass `outbox.enqueue` the pool client on which you began the transaction. */
 export const pgDriver = (pool: Queryable<{ readonly rows: unknown }>) =>
-  driverOf('postgres', pool, ({ rows }) => rows);
+  driverOf('postgres', pool, ({ rows }) => rows, checkPg);
 
 /**
  * The driver for a `DataSource` of TypeORM. Pass `outbox.enqueue` the `EntityManager` or the `QueryRunner` of the

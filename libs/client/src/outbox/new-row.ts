@@ -32,11 +32,36 @@ const withIdentity = (task: NewTask, windowMs: number) => {
 };
 
 /**
+ * Fixes the expiry of a task that is due at once. Spool would count its `ttlMs` from when a relay sends the row. An
+ * invalid expiry stays as it is, for the schema to refuse.
+ */
+const withExpiry = (task: NewTask, nowMs: number): NewTask => {
+  const { ttlMs, expiresAt, scheduledAt, delayMs } = task;
+  const { data: lifeMs } = newTask.shape.ttlMs.safeParse(ttlMs);
+  const isDue = (delayMs ?? 0) === 0 && new Date(scheduledAt ?? nowMs).getTime() <= nowMs;
+  if (lifeMs === undefined || (expiresAt ?? null) !== null || !isDue) return task;
+  return { ...task, ttlMs: undefined, expiresAt: new Date(nowMs + lifeMs) };
+};
+
+/** How an outbox writes its rows. */
+export interface RowTerms {
+  /** How long Spool remembers the row. */
+  readonly windowMs: number;
+  /** Whether the row waits for a relay. */
+  readonly isRelayed: boolean;
+}
+
+/**
  * Validates a task, and returns its row.
  *
  * @param index The task's place in a batch, which an error names.
  */
-export const newRowOf = (queue: string, task: NewTask, windowMs: number, index?: number): NewRow => {
+export const newRowOf = (
+  queue: string,
+  task: NewTask,
+  { windowMs, isRelayed }: RowTerms,
+  index?: number,
+): NewRow => {
   const refusal = (reason: string) =>
     new TypeError(
       `Spool would refuse ${index === undefined ? 'this task' : `the task at index ${index}`}.\n${reason}`,
@@ -44,7 +69,8 @@ export const newRowOf = (queue: string, task: NewTask, windowMs: number, index?:
   const issue = isRecord(task) ? findIssue(task) : 'A task is an object with a "payload".';
   if (issue !== null) throw refusal(issue);
   const path = index === undefined ? '' : `/tasks/${index}`;
-  const stored = withIdentity(sendableBody({ ...task, payload: task.payload }, true, path), windowMs);
+  const sendable = sendableBody({ ...task, payload: task.payload }, true, path);
+  const stored = withIdentity(isRelayed ? withExpiry(sendable, Date.now()) : sendable, windowMs);
   const written = serialize(stored);
   const { error } = request.safeParse({ queue, task: standInOf(written) }, { error: issueMessage });
   if (error !== undefined) throw refusal(z.prettifyError(error));

@@ -1,4 +1,4 @@
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
 import { Outbox } from './outbox.js';
 
 const generated = expect.stringMatching(/^outbox-[\da-f-]{36}$/);
@@ -45,6 +45,8 @@ describe('The writer of an outbox', () => {
     [{ payload: 1, dedupMode: 'replace', dedupKey: 'k', threadId: 't', dedupWindowMs: 0 }, 'above 0'],
     [{ payload: 1, maxDelayMs: 1 }, 'maxDelayMs'],
     [{ payload: 1, priority: 10 }, 'A priority is'],
+    [{ payload: 1, ttlMs: 0 }, 'ttlMs'],
+    [{ payload: 1, ttlMs: 1, expiresAt: new Date() }, 'not both'],
     [undefined, 'A task is an object'],
   ])('writes no task of a batch that has %j, and names the index', async (task, reason) => {
     const { outbox, inserts } = setUp();
@@ -56,6 +58,21 @@ describe('The writer of an outbox', () => {
     await expect(batch).rejects.toThrow(new RegExp(`at index 1001\\.[^]*${reason}`));
     await expect(outbox.enqueue({}, 'q', task)).rejects.toThrow(reason);
     expect(inserts).toEqual([]);
+  });
+
+  it.each([
+    [{}, { expiresAt: '2030-01-01T00:00:01.000Z' }],
+    [{ delayMs: 0, expiresAt: null }, { expiresAt: '2030-01-01T00:00:01.000Z' }],
+    [{ scheduledAt: '2029-01-01T00:00:00Z' }, { expiresAt: '2030-01-01T00:00:01.000Z' }],
+    [{ delayMs: 1 }, { ttlMs: 1_000 }],
+    [{ scheduledAt: new Date('2031-01-01T00:00:00Z') }, { ttlMs: 1_000 }],
+  ])('counts ttlMs from the write only if the task is due: %j', async (fields, expiry) => {
+    const { outbox, inserts } = setUp();
+    const clock = jest.spyOn(Date, 'now').mockReturnValue(Date.parse('2030-01-01T00:00:00Z'));
+    await outbox.enqueue({}, 'q', { payload: 1, ttlMs: 1_000, ...fields }).finally(() => clock.mockRestore());
+
+    const [[{ ttlMs, expiresAt }]] = inserts;
+    expect({ ttlMs, expiresAt }).toEqual(expiry);
   });
 
   it('names the index of a payload that JSON cannot represent', async () => {

@@ -31,6 +31,8 @@ const minDedupWindowMs = 60_000;
 export class Outbox<Transaction> {
   readonly #table: OutboxTable<Transaction>;
   readonly #dedupWindowMs: number;
+  /** False for the outbox of a `MemorySpool`, which enqueues at once and counts a `ttlMs` on its own clock. */
+  protected readonly isRelayed: boolean = true;
 
   /** Throws a RangeError for an option out of range. */
   constructor(
@@ -58,14 +60,16 @@ export class Outbox<Transaction> {
   /**
    * Writes a task in a transaction. Its `dedupKey`, mode and window mean the same as in a direct enqueue, but `replace`
    * and `debounce` need a `threadId`. Rejects with a TypeError for an invalid task, while the transaction can still roll
-   * back, and for a pool in place of the transaction.
+   * back, and for a pool or a connection that is in no transaction.
+   *
+   * The `ttlMs` of a task without a delay counts from this call, by the clock of this machine.
    *
    * To write a typed job, create the task with `await jobs.task({ type, payload })`, which validates the payload.
    */
   async enqueue<Payload>(transaction: Transaction, queue: string, task: NewTask<Payload>): Promise<void> {
     if (!isRecord(transaction))
       throw new TypeError('Pass the transaction as the first argument: enqueue(transaction, queue, task).');
-    await this.#table.insert(transaction, [newRowOf(queue, task, this.#dedupWindowMs)]);
+    await this.#table.insert(transaction, [this.#rowOf(queue, task)]);
   }
 
   /**
@@ -81,9 +85,7 @@ export class Outbox<Transaction> {
       throw new TypeError(
         'Pass a transaction, a queue and an array: enqueueBatch(transaction, queue, tasks).',
       );
-    const rows = Array.from(tasks, (task: NewTask, index) =>
-      newRowOf(queue, task, this.#dedupWindowMs, index),
-    );
+    const rows = Array.from(tasks, (task: NewTask, index) => this.#rowOf(queue, task, index));
     await this.#table.insert(transaction, rows);
   }
 
@@ -113,5 +115,9 @@ export class Outbox<Transaction> {
   /** Deletes a refused task by the id of its row, so that its thread moves on. */
   discard(id: string): Promise<void> {
     return this.#table.delete([id]);
+  }
+
+  #rowOf(queue: string, task: NewTask, index?: number) {
+    return newRowOf(queue, task, { windowMs: this.#dedupWindowMs, isRelayed: this.isRelayed }, index);
   }
 }

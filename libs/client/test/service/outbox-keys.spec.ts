@@ -183,6 +183,20 @@ describe.each(shopKinds)('An outbox on %s', (kind) => {
     expect(await payloads()).toEqual(['Why? $1', 2, 3]);
   });
 
+  it('refuses a connection before its BEGIN and after its COMMIT, but not while a BEGIN is on its way', async () => {
+    const connection = await shop().connect();
+    const enqueue = () => outbox().enqueue(connection, queue, { payload: 1 });
+    await expect(enqueue()).rejects.toThrow('a connection without a transaction');
+    await Promise.all([connection.query('BEGIN'), enqueue()]);
+    await Promise.all([enqueue(), connection.query('ROLLBACK')]);
+    await connection.query('BEGIN');
+    await connection.query('COMMIT');
+    await expect(enqueue()).rejects.toThrow('a connection without a transaction');
+    connection.release();
+
+    expect(await outbox().status()).toMatchObject({ pending: 0 });
+  });
+
   it('relays a full page with a large task through such a library, past an open transaction', async () => {
     const tasks = Array.from({ length: 1_050 }, (_, index) => ({
       payload: 'x'.repeat(index === 7 ? 20_000 : 1),

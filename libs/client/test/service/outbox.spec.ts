@@ -22,8 +22,8 @@ const shop = forAllTests(
     const server = await DatabaseServer.start();
     const pool = createPool(server.url);
     const outbox = new Outbox(mysql2Driver(pool));
-    // These tests are about the relay, so each row commits by itself.
-    const writer = await pool.getConnection();
+    // These tests are about the relay, so each row commits by itself. The outbox cannot tell that of a wrapper.
+    const writer = { query: pool.query.bind(pool) };
     await outbox.createTable();
     await pool.query('CREATE TABLE orders (id VARCHAR(50) PRIMARY KEY, cents INT NOT NULL)');
     return {
@@ -34,8 +34,7 @@ const shop = forAllTests(
       client: new SpoolClient({ url: spool.url, apiKey: spool.apiKey }),
     };
   },
-  async ({ server, pool, writer }) => {
-    writer.destroy();
+  async ({ server, pool }) => {
     await pool.end();
     await server.close();
   },
@@ -131,6 +130,20 @@ describe('An outbox', () => {
       new Outbox(pgDriver(onPostgres)).enqueue(onPostgres, 'orders', { payload: 1 }),
     ).rejects.toThrow('got a pool');
     await Promise.all([other.end(), onPostgres.end()]);
+    expect(await outbox.status()).toMatchObject({ pending: 0 });
+  });
+
+  it('accepts a connection only in a transaction, or without autocommit', async () => {
+    const { pool, outbox } = shop();
+    const connection = await pool.getConnection();
+    const write = () => outbox.enqueue(connection, 'orders', { payload: 1 });
+    await expect(write()).rejects.toThrow('a connection without a transaction');
+    for (const begin of ['BEGIN', 'SET autocommit = 0']) {
+      await connection.query(begin);
+      await write();
+      await connection.rollback();
+    }
+    connection.destroy();
     expect(await outbox.status()).toMatchObject({ pending: 0 });
   });
 
