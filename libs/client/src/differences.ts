@@ -44,6 +44,6 @@ const differencesAt = (pointer: string, wanted: unknown, stored: unknown): strin
 
 /** The JSON Pointers of the wanted values that differ from the stored values. */
 export const differences = (wanted: unknown, stored: object): string[] => {
-  const sent = serialize(sendableBody(wanted, false, '', () => undefined));
+  const sent = serialize(sendableBody(wanted, false));
   return differencesAt('', parseKeepingPayloads(sent.text), stored);
 };

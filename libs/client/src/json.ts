@@ -1,7 +1,6 @@
-import { limits, newTask } from '@spool/contracts';
+import { limits } from '@spool/contracts';
 import { NotSerializableError } from './errors.js';
 import { isDataName } from './json-tokens.js';
-import { warningsTo, type Warn } from './logger.js';
 
 type NeverJson =
   | bigint
@@ -95,45 +94,34 @@ const longestDurations: ReadonlyMap<string, number> = new Map([
   ['cancelledMs', limits.retentionMs],
 ]);
 
-const taskDurations = new Set(
-  Object.keys(newTask.shape).filter((name) => name.endsWith('Ms') && !longestDurations.has(name)),
-);
+/** For these settings, null means no limit. Infinity therefore keeps its meaning when JSON turns it into null. */
+const optionalLimits: ReadonlySet<string> = new Set(['ttlMs', 'maxRunMs', 'maxInProgress', 'maxLive']);
 
 /**
- * Whether a time or duration would lose its meaning in JSON. JSON writes NaN, Infinity and invalid Dates as null, which
- * Spool reads as "not set". For an infinite limit that is fine, because "not set" means no limit. But an infinite delay
- * would become no delay, and a task's infinite `ttlMs` would become the queue's `ttlMs`.
+ * Why JSON would change the meaning of a field; null if it would not. JSON writes NaN, Infinity and invalid Dates as
+ * null, which Spool reads as "not set". A task's infinite `ttlMs` would thus become the `ttlMs` of its queue.
  */
-const isLostTime = (name: string, value: unknown, isOfTask: boolean): boolean => {
-  if (typeof value === 'number' && (name === 'delayMs' || (isOfTask && taskDurations.has(name))))
-    return !Number.isFinite(value);
-  if (name.endsWith('Ms')) return Number.isNaN(value);
-  return name.endsWith('At') && builtInClassOf(value) === 'Date' && Number.isNaN(Number(value));
+const findLostMeaning = (name: string, value: unknown, isOfTask: boolean): string | null => {
+  if (typeof value === 'number') {
+    const isUnlimited = value === Infinity && optionalLimits.has(name) && !isOfTask;
+    return Number.isFinite(value) || isUnlimited ? null : 'Pass a finite number, or leave it out.';
+  }
+  const isInvalidDate = isRecord(value) && builtInClassOf(value) === 'Date' && Number.isNaN(Number(value));
+  return isInvalidDate ? 'Pass a valid time, or leave it out.' : null;
 };
-
-/** For these fields, null means no limit. Infinity therefore keeps its meaning when JSON turns it into null. */
-const optionalLimits: ReadonlySet<string> = new Set(['ttlMs', 'maxRunMs', 'maxInProgress']);
-
-/**
- * Whether a number is NaN or infinite, so that JSON sends null and Spool uses the field's default instead. The client
- * warns rather than throws, because existing programs may rely on this behaviour.
- */
-const becomesDefault = (name: string, value: unknown): boolean =>
-  typeof value === 'number' && !Number.isFinite(value) && !(value > 0 && optionalLimits.has(name));
-
-const warnProcess = warningsTo(undefined);
 
 /**
  * Checks that a request body survives conversion to JSON. Every payload, result and progress must pass {@link
  * assertSerializable}.
  *
- * JSON turns NaN, Infinity and invalid Dates into null. Where that would change a field's meaning, this throws a
- * RangeError for a time or duration, and warns for other numbers. An infinite duration is replaced by Spool's maximum
- * where that is known. Returns the body, or a copy if anything was replaced.
+ * Throws a RangeError for NaN, an invalid Date, and an Infinity that does not mean "no limit". An infinite duration is
+ * replaced by Spool's maximum where that is known. Returns the body, or a copy if anything was replaced.
  */
-export function sendableBody<Body>(body: Body, needsPayload: boolean, path?: string, warn?: Warn): Body;
-export function sendableBody(body: unknown, needsPayload: boolean, path = '', warn = warnProcess): unknown {
+export function sendableBody<Body>(body: Body, needsPayload: boolean, path?: string, unused?: unknown): Body;
+export function sendableBody(body: unknown, needsPayload: boolean, path = ''): unknown {
   if (!isRecord(body)) return body;
+  // The patch of a schedule can have a task without a payload.
+  const isTask = 'payload' in body || path.endsWith('/task');
   let copy: object | undefined;
   for (const name of Object.keys(body)) {
     const member = body[name];
@@ -142,15 +130,10 @@ export function sendableBody(body: unknown, needsPayload: boolean, path = '', wa
       if (member !== undefined || needsPayload) assertSerializable(member, `${path}/${name}`);
     } else if (member === Infinity && longestDurations.has(name)) {
       sent = longestDurations.get(name);
-    } else if (isLostTime(name, member, 'payload' in body)) {
-      throw new RangeError(`${path}/${name} cannot be ${String(member)}.`);
-    } else if (becomesDefault(name, member)) {
-      warn(
-        { path: `${path}/${name}` },
-        `"${name}" is ${String(member)}, which JSON sends as null, so Spool treats it as not set. Pass a finite number, or leave it out.`,
-      );
-    } else if (isRecord(member)) {
-      sent = sendableBody(member, needsPayload, `${path}/${name}`, warn);
+    } else {
+      const remedy = findLostMeaning(name, member, isTask);
+      if (remedy !== null) throw new RangeError(`${path}/${name} cannot be ${String(member)}. ${remedy}`);
+      if (isRecord(member)) sent = sendableBody(member, needsPayload, `${path}/${name}`);
     }
     if (!Object.is(sent, member))
       Reflect.set((copy ??= Array.isArray(body) ? [...body] : { ...body }), name, sent);

@@ -31,9 +31,8 @@ type TaskMembers = Pick<TaskRequest, NullableMember> & WithoutNull<Omit<TaskRequ
  * - `dedupMode: 'debounce'` runs only the last of several enqueues with one key. `maxDelayMs` limits how long it waits.
  *
  * JSON has no `Infinity` or `NaN`. For an infinite duration such as `dedupWindowMs`, the client sends the longest
- * duration that Spool accepts. With `maxAttempts: Infinity`, the task gets the `maxAttempts` of its queue, and the
- * client warns once. The client throws a RangeError if `delayMs`, `maxDelayMs` or `ttlMs` is infinite, or if any
- * duration is `NaN`.
+ * duration that Spool accepts. It throws a RangeError for `NaN`, and for an infinite `maxAttempts`, `delayMs`,
+ * `maxDelayMs` or `ttlMs`.
  *
  * @see `docs/reference/task-fields.md#options-of-an-enqueue`
  */

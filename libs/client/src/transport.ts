@@ -177,8 +177,8 @@ export interface SpoolClientOptions {
    */
   readonly json?: 'values' | 'text' | undefined;
   /**
-   * Receives a warning for each retry, and when a call may not do what you asked, such as when a value is treated as
-   * unset. Without a logger, retries are not logged, and the other warnings become Node process warnings.
+   * Receives a warning for each retry, and when a call may not do what you asked, such as when a replica rounds an
+   * exact number. Without a logger, retries are not logged, and the other warnings become Node process warnings.
    */
   readonly logger?: Logger;
 }
@@ -248,15 +248,15 @@ const queryString = (query: QueryParameters): string => {
 };
 
 /** Serialises a body. Throws if JSON cannot represent a part of it. */
-export const bodyTextOf = (route: Route, body: unknown, warn?: Warn): Pick<SentBody, 'text' | 'isExact'> => {
+export const bodyTextOf = (route: Route, body: unknown): Pick<SentBody, 'text' | 'isExact'> => {
   if (body === undefined || body instanceof JsonBody) return { text: body?.text ?? null, isExact: false };
-  const { text, isExact, roundedIssue } = serialize(sendableBody(body, isEnqueue(route), '', warn));
+  const { text, isExact, roundedIssue } = serialize(sendableBody(body, isEnqueue(route)));
   if (roundedIssue !== null) throw localProblem('validation_failed', 'Validation Failed', roundedIssue);
   return { text, isExact };
 };
 
-const sentBodyOf = (route: Route, id: Asked['id'], body: unknown, warn: Warn): SentBody => ({
-  ...bodyTextOf(route, body, warn),
+const sentBodyOf = (route: Route, id: Asked['id'], body: unknown): SentBody => ({
+  ...bodyTextOf(route, body),
   asked: { route, id, body: body instanceof JsonBody ? undefined : identitiesIn(body) },
   hasDedupKeys: hasDedupKeys(route, body),
 });
@@ -300,7 +300,7 @@ export const defaultTimeoutMs = 30_000;
  * they come from Spool. Full validation would cost a worker more than the parsing does.
  */
 export class Transport {
-  readonly warn: Warn;
+  readonly #warn: Warn;
   readonly #url: string;
   readonly #apiKey: string | undefined;
   readonly #fetch: typeof fetch;
@@ -331,7 +331,7 @@ export class Transport {
     this.#headers = options.headers;
     this.#middleware = options.middleware ?? [];
     this.#logger = guardedLogger(options.logger ?? silentLogger);
-    this.warn = warningsTo(options.logger);
+    this.#warn = warningsTo(options.logger);
     this.#parse = parserOf(options.json);
     this.#merging =
       options.mergeEnqueues ?? (usesNodeFetch && this.#middleware.length === 0 && 'unless-watched');
@@ -405,7 +405,7 @@ export class Transport {
         call,
         call.body === undefined
           ? { text, isExact, asked, ...retrySafety }
-          : sentBodyOf(route, undefined, call.body, this.warn),
+          : sentBodyOf(route, undefined, call.body),
         options,
       ),
     );
@@ -430,7 +430,7 @@ export class Transport {
   }
 
   async #withDeadline(route: Route, id: Asked['id'], call: Call, options: CallOptions): Promise<unknown> {
-    const body = sentBodyOf(route, id, call.body, this.warn);
+    const body = sentBodyOf(route, id, call.body);
     const deadline = this.deadlineOf(options);
     try {
       return await this.#sendCall(call, body, { deadline });
@@ -529,7 +529,7 @@ export class Transport {
       asksForExactNumbers(request.headers) &&
       head.headers.get(numbersHeader) === null
     )
-      this.warn({ route: asked.route.path }, ignoredExactNumbers);
+      this.#warn({ route: asked.route.path }, ignoredExactNumbers);
     this.#hasReachedSpool = true;
     return result;
   }

@@ -70,3 +70,40 @@ describe('An infinite duration', () => {
     await expect(outbox.enqueue({}, 'q', { ...endless, dedupWindowMs: Number.NaN })).rejects.toThrow('NaN');
   });
 });
+
+describe('A number or a time that JSON would send as null', () => {
+  const invalid = new Date(Number.NaN);
+  const calls: Record<string, (client: SpoolClient) => unknown> = {
+    '/limits/maxInProgress cannot be NaN': ({ queues }) =>
+      queues.patch('q', { limits: { maxInProgress: Number.NaN } }),
+    '/limits/perKey/maxInProgress cannot be -Infinity': (client) =>
+      client.declare({ queues: { q: { limits: { perKey: { maxInProgress: -Infinity } } } } }),
+    '/maxAttempts cannot be Infinity': ({ queues }) => queues.put('q', { maxAttempts: Infinity }),
+    '/priority cannot be NaN': ({ tasks }) => tasks.enqueue('q', { payload: 1, priority: Number.NaN }),
+    '/tasks/0/maxAttempts cannot be Infinity': ({ tasks }) =>
+      tasks.enqueueBatch('q', [{ payload: 1, maxAttempts: Infinity }]),
+    '/max cannot be Infinity': ({ tasks }) => tasks.dequeue('q', { workerId: 'w', max: Infinity }),
+    '/task/ttlMs cannot be Infinity': ({ schedules }) => schedules.patch('s', { task: { ttlMs: Infinity } }),
+    '/until cannot be Invalid Date': ({ overrides }) =>
+      overrides.pause('q', { limitKey: 'k', until: invalid }),
+    '/dedupWindowMs cannot be -Infinity': () =>
+      createTestTask({ payload: 1 }).followUp({ ...endless, dedupWindowMs: -Infinity }),
+  };
+
+  it.each(Object.entries(calls))('is refused: %s', async (message, call) => {
+    const { client } = new MemorySpool({ queues: { q: {} } });
+    await expect(async () => await call(client)).rejects.toThrow(message);
+  });
+
+  it('removes a limit if it is Infinity', async () => {
+    const limited = (limit: number) => ({
+      maxRunMs: limit,
+      ttlMs: limit,
+      limits: { maxInProgress: limit, maxLive: limit, perKey: { maxInProgress: limit } },
+    });
+    const fetch = jest.fn(async (_url: unknown, _init?: RequestInit) => Response.json({}, { status: 404 }));
+    const { queues } = new SpoolClient({ url: 'http://spool.invalid', fetch });
+    await expect(queues.patch('q', limited(Infinity))).rejects.toThrow('404');
+    expect(fetch.mock.calls[0][1].body).toBe(JSON.stringify(limited(Infinity)));
+  });
+});

@@ -95,24 +95,4 @@ describe('The client', () => {
     for (const text of ['19.90', '1.0']) await client.tasks.enqueue('q', { payload: new JsonText(text) });
     expect(warnings()).toEqual([expect.stringContaining('Upgrade every replica')]);
   });
-
-  it.each([false, true])(
-    'warns of an option that JSON turns into the default (merging: %p)',
-    async (mergeEnqueues) => {
-      const { client, warnings } = watchedClient({ mergeEnqueues });
-      await client.queues.put('q', { ttlMs: Infinity });
-      await client.tasks.enqueue('q', {
-        payload: 1,
-        dedupKey: 'k',
-        dedupWindowMs: -Infinity,
-        priority: Number.NaN,
-      });
-      await client.tasks.dequeue('q', { workerId: 'w', max: Infinity });
-      expect(warnings().map((message) => message.split(',')[0])).toEqual([
-        '"dedupWindowMs" is -Infinity',
-        '"priority" is NaN',
-        '"max" is Infinity',
-      ]);
-    },
-  );
 });

@@ -16,7 +16,7 @@ export class EnqueueMerger {
     options: CallOptions = {},
   ): Promise<EnqueuedTask> {
     const call = new PendingCall(
-      snapshotOf(task, options, this.transport.warn),
+      snapshotOf(task, options),
       this.transport.deadlineOf(options),
       options.headers && { ...options.headers },
     );

@@ -1,6 +1,5 @@
 import { routes, utf8Bytes, type EnqueuedTask } from '@spool/contracts';
 import type { Deadline } from '../deadline.js';
-import type { Warn } from '../logger.js';
 import { hasDedupKey } from '../retry.js';
 import { bodyTextOf, type CallOptions } from '../transport.js';
 
@@ -23,13 +22,9 @@ export interface TaskSnapshot {
 }
 
 /** Serialises a task. Throws if JSON cannot represent a part of it. */
-export const snapshotOf = (
-  task: Readonly<Record<string, unknown>>,
-  options: CallOptions,
-  warn: Warn,
-): TaskSnapshot => {
+export const snapshotOf = (task: Readonly<Record<string, unknown>>, options: CallOptions): TaskSnapshot => {
   const { threadId, dedupKey, dedupMode } = task;
-  const { text: written, isExact } = bodyTextOf(routes.enqueueTask, task, warn);
+  const { text: written, isExact } = bodyTextOf(routes.enqueueTask, task);
   const text = written ?? '';
   const hasThread = typeof threadId === 'string';
   const orderKeys = hasThread ? [`thread ${threadId}`] : [];
