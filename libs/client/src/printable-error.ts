@@ -48,11 +48,23 @@ export const typeOf = (error: Error): string => {
   return text === '' ? 'Error' : text.slice(0, limits.labelCharacters);
 };
 
-/** In some libraries, such as VError, `cause` is a method. */
+/**
+ * `using` throws a SuppressedError if a disposal fails after an earlier error. It is known by its name, because a
+ * compiler for an older Node builds it from a plain Error.
+ */
+export const isSuppressedError = (error: unknown): boolean =>
+  isError(error) && memberOf(error, 'name') === 'SuppressedError';
+
+/** The cause of a SuppressedError is the earlier error. In some libraries, such as VError, `cause` is a method. */
 export const causeOf = (error: unknown): unknown => {
-  const cause = isError(error) ? memberOf(error, 'cause') : undefined;
+  const earlier = isSuppressedError(error) ? memberOf(error, 'suppressed') : undefined;
+  const cause = earlier ?? (isError(error) ? memberOf(error, 'cause') : undefined);
   return typeof cause === 'function' ? undefined : cause;
 };
+
+/** What the disposal of a SuppressedError has thrown; undefined for any other value. */
+export const disposalErrorOf = (error: unknown): unknown =>
+  isSuppressedError(error) ? memberOf(error, 'error') : undefined;
 
 /** Many libraries name the cause of an error only in these properties, which the stack trace omits. */
 export const codesOf = (error: Error): [string, unknown][] => {
@@ -98,11 +110,13 @@ const copyOfError = (error: Error, walk: Walk): Error => {
   const stack = typeof given === 'string' ? stackWithoutSecrets(given) : `${type}: ${message}`;
   const requestId = memberOf(error, 'requestId');
   const cause = reduce(causeOf(error), walk);
+  const disposalError = reduce(disposalErrorOf(error), walk);
   const fields = {
     ...Object.fromEntries(codesOf(error)),
     ...(typeof requestId === 'string' && { requestId }),
     ...Object.fromEntries(Object.entries(reasonsOf(error)).map(([name, one]) => [name, reduce(one, walk)])),
     ...(cause !== undefined && { cause }),
+    ...(disposalError !== undefined && { error: disposalError }),
   };
   const members = itemsOf(memberOf(error, 'errors'));
   const errors = members.length === 0 ? {} : { errors: reduce(members, walk) };

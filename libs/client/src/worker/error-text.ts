@@ -5,6 +5,7 @@ import {
   attempt,
   causeOf,
   codesOf,
+  disposalErrorOf,
   isError,
   itemsOf,
   leftOut,
@@ -72,7 +73,10 @@ const innermostOf = (error: unknown, seen: ReadonlySet<unknown>): unknown => {
   return innermost;
 };
 
-/** Prints the `cause` of an error and the `errors` of an AggregateError, recursively and without repeats. */
+/**
+ * Prints the `cause` of an error, the `errors` of an AggregateError and the failed disposal of a SuppressedError,
+ * recursively and without repeats.
+ */
 function* causesOf(
   error: unknown,
   seen: Set<unknown>,
@@ -97,6 +101,12 @@ function* causesOf(
     yield attempt(() => reasonLinesOf(cause)) ?? '';
     yield* causesOf(cause, seen, withoutReason, depth + 1);
   }
+  const disposal = disposalErrorOf(error);
+  if (disposal === undefined || seen.has(disposal) || seen.size > maxCauses) return;
+  seen.add(disposal);
+  const causes = [...causesOf(disposal, seen, withoutReason, depth + 1)].join('');
+  // Java prints a failed `close` in this form, which Spool leaves out of the root cause.
+  yield `\nSuppressed: ${shortenStack(traceOf(disposal), causeBytes)}${causes}`.replaceAll('\n', '\n\t');
 }
 
 /** The stack of an error, followed by those of its causes. */

@@ -1,5 +1,6 @@
 import { limits } from '@spool/contracts';
 import { brand, type SpoolProblemCode } from '../errors.js';
+import { causeOf, disposalErrorOf, isSuppressedError } from '../printable-error.js';
 import { isError, memberOf, messageOf, stackOf, textOf, typeOf } from './error-text.js';
 
 /**
@@ -78,7 +79,7 @@ export class PauseLimitKeyError extends RetryAfterError {
  * The abort reason of `task.signal` when the handler has exceeded its `timeoutMs`.
  *
  * The worker keeps the lease until the handler ends, but for at most one keepalive timeout. The attempt then fails with
- * the error type `HANDLER_TIMEOUT`, unless the handler has returned and has never read its signal.
+ * the error type `HANDLER_TIMEOUT`, unless the handler has returned and nobody has taken its signal.
  */
 export class HandlerTimeoutError extends Error {
   static {
@@ -93,8 +94,8 @@ export class HandlerTimeoutError extends Error {
 }
 
 /**
- * The reason of `task.signal` when the grace period of `worker.stop()` is over. If the handler has read the
- * signal or throws, the worker releases the task without using up an attempt.
+ * The reason of `task.signal` when the grace period of `worker.stop()` is over. If the signal is taken or
+ * the handler throws, the worker releases the task without using up an attempt.
  */
 export class WorkerStoppedError extends Error {
   static {
@@ -199,6 +200,23 @@ export const errorOf = (thrown: unknown): Error =>
     ? thrown
     : Object.assign(new Error(textOf(thrown), { cause: thrown }), { name: 'NOT_AN_ERROR' });
 
+/** A limit, because an error can contain itself. */
+const maxSuppressed = 100;
+
+/**
+ * The error that decides the retry of a thrown value, if there is one. A failed disposal does not hide it, and the
+ * earliest of several decides.
+ */
+export const retryDecisionIn = (thrown: unknown): NonRetryableError | RetryAfterError | undefined => {
+  const errors = [thrown];
+  for (let opened = 0; opened < maxSuppressed && errors.length > 0; opened += 1) {
+    const error = errors.pop();
+    if (error instanceof NonRetryableError || error instanceof RetryAfterError) return error;
+    if (isSuppressedError(error)) errors.push(disposalErrorOf(error), causeOf(error));
+  }
+  return undefined;
+};
+
 /** The failure to send for a value that a handler threw. */
 export const failureOf = (thrown: unknown): Failure => {
   if (!isError(thrown))
@@ -208,8 +226,8 @@ export const failureOf = (thrown: unknown): Failure => {
     type: typeOf(thrown),
     stack: stackOf(thrown),
   };
-  const retryable = !(thrown instanceof NonRetryableError);
-  return thrown instanceof RetryAfterError
-    ? { error, retryable, retryAfterMs: thrown.retryAfterMs }
-    : { error, retryable };
+  const decision = retryDecisionIn(thrown);
+  return decision instanceof RetryAfterError
+    ? { error, retryable: true, retryAfterMs: decision.retryAfterMs }
+    : { error, retryable: decision === undefined };
 };

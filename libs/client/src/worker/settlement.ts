@@ -1,12 +1,12 @@
 import { limits } from '@spool/contracts';
+import { attempt } from '../printable-error.js';
 import { causeOf, memberOf } from './error-text.js';
 import {
   failureOf,
   HandlerTimeoutError,
   LeaseLostError,
-  NonRetryableError,
   PauseLimitKeyError,
-  RetryAfterError,
+  retryDecisionIn,
   WorkerStoppedError,
   type Failure,
 } from './errors.js';
@@ -96,8 +96,8 @@ const pauseIn = (thrown: unknown): PauseLimitKeyError | undefined => {
   try {
     let error = thrown;
     for (let depth = 0; depth <= maxWrappers && error !== undefined; depth += 1) {
-      if (error instanceof PauseLimitKeyError) return error;
-      if (error instanceof NonRetryableError || error instanceof RetryAfterError) break;
+      const decision = retryDecisionIn(error);
+      if (decision !== undefined) return decision instanceof PauseLimitKeyError ? decision : undefined;
       error = causeOf(error);
     }
   } catch {
@@ -122,8 +122,7 @@ export const addsText = (thrown: unknown): boolean => {
 };
 
 const decidesRetry = (ending: RunEnding): boolean =>
-  ending.kind === 'threw' &&
-  (ending.thrown instanceof NonRetryableError || ending.thrown instanceof RetryAfterError);
+  ending.kind === 'threw' && attempt(() => retryDecisionIn(ending.thrown)) !== undefined;
 
 /**
  * Decides the settlement of a run, or returns null if the lease is lost. `reason` is why the run was cancelled, if it
