@@ -382,8 +382,8 @@ func (t *Task) FollowUps() []FollowUp {
 
 // Handler runs a task, and returns its result, which may be nil. An error or a
 // panic fails the attempt, and so does a result that is an error or an
-// *http.Response whose status is not 2xx. The handler must return soon after ctx ends, and
-// context.Cause then gives ErrLeaseEnded or ErrShutdown.
+// *http.Response whose status is not 2xx, 303 or 304. The handler must return
+// soon after ctx ends, and context.Cause then gives ErrLeaseEnded or ErrShutdown.
 type Handler func(ctx context.Context, task *Task) (any, error)
 
 var (
@@ -909,13 +909,19 @@ func (c *watchedContext) Value(key any) any {
 	return value
 }
 
+// isSuccess accepts a 303, which answers a POST that has succeeded, and a 304,
+// which answers a request that needed no change.
+func isSuccess(status int) bool {
+	return status/100 == 2 || status == http.StatusSeeOther || status == http.StatusNotModified
+}
+
 // failureIn returns the failure that a result stands for, or nil. It names only
 // the status of a response, because the URL and the body can hold secrets.
 func failureIn(result any) error {
 	if value := reflect.ValueOf(result); value.Kind() == reflect.Pointer && value.IsNil() {
 		return nil
 	}
-	if response, ok := result.(*http.Response); ok && response.StatusCode/100 != 2 {
+	if response, ok := result.(*http.Response); ok && !isSuccess(response.StatusCode) {
 		if response.Body != nil {
 			response.Body.Close()
 		}

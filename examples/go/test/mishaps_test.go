@@ -171,6 +171,7 @@ func TestFailsAttemptAndKeepsSlot(t *testing.T) {
 		"payload":   {spool.Typed(func(context.Context, *spool.Task, int) (any, error) { return nil, nil }), 1, "INVALID_PAYLOAD", "string"},
 		"returned":  {returning(&orderError{"gone"}, nil), 2, "*test.orderError", "gone"},
 		"response":  {returning(&http.Response{StatusCode: 503}, nil), 2, "RESPONSE_NOT_OK", "503"},
+		"redirect":  {returning(&http.Response{StatusCode: 302}, nil), 2, "RESPONSE_NOT_OK", "302"},
 		"follow-up": {func(_ context.Context, task *spool.Task) (any, error) {
 			task.FollowUp("", spool.NewTask{Payload: math.NaN()})
 			return nil, nil
@@ -193,11 +194,17 @@ func TestFailsAttemptAndKeepsSlot(t *testing.T) {
 
 func TestCompletesWithoutResultThatCannotBeStored(t *testing.T) {
 	s := newStage(t)
+	response := func(status int) *http.Response {
+		return &http.Response{StatusCode: status, Request: &http.Request{}}
+	}
 	handlers := map[string]spool.Handler{
 		"large": returning(strings.Repeat("x", 70_000), nil),
 		"huge":  returning(strings.Repeat("x", 17<<20), nil),
 		"nan":   returning(math.NaN(), nil),
 		"panic": returning(panickingJSON{}, nil),
+		"200":   returning(response(http.StatusOK), nil),
+		"303":   returning(response(http.StatusSeeOther), nil),
+		"304":   returning(response(http.StatusNotModified), nil),
 	}
 	_, stop := s.start(spool.Config{Handlers: handlers})
 	for name := range handlers {
