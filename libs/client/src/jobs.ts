@@ -10,7 +10,6 @@ import { namingTask } from './waiting.js';
 import { NonRetryableError, UnusableResultError } from './worker/errors.js';
 import { watchingGenerator } from './worker/generator-handlers.js';
 import { lazyResultErrorOf } from './worker/lazy-results.js';
-import { isObservable, lastValueOf } from './worker/observables.js';
 import type { Handler, HandlerLimits, HandlersByType, WorkerTask } from './worker/options.js';
 import { storedResultOf } from './worker/stored-values.js';
 import { finishedResultOf } from './worker/worker-task.js';
@@ -273,27 +272,17 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
           task.payload instanceof JsonText ? Object.assign(task, { payload: task.payload.parse() }) : task,
         );
     warnOfUnusableSchemas(type, this.#definitionOf(type));
-    const needsResult = () =>
-      this.#parse(type, 'result', undefined).then(
-        () => false,
-        () => true,
-      );
     return async (task) => {
-      // Replace the payload in place. Copying the task would call its `signal` getter, which counts as reading the signal.
+      // Replace the payload in place. A copy of the task would take its signal.
       const call = handle(Object.assign(task, { payload: await this.#parse(type, 'payload', task.payload) }));
-      const returned = await finishedResultOf(task, call);
-      if (!hasResult) return returned;
-      // If the handler returned an Observable and the schema requires a result, wait for the Observable's last value,
-      // so that it can be validated. Otherwise leave the Observable for the middleware and the worker to handle.
-      const isAwaited = isObservable(returned) && (await needsResult());
-      const result = isAwaited ? await lastValueOf(returned, task.signal) : returned;
-      await this.#validateResult(type, result);
+      const result = await finishedResultOf(task, call);
+      if (hasResult) await this.#validateResult(type, result);
       return result;
     };
   }
 
   /**
-   * Wraps a handler so that its follow-ups are validated. Asynchronous schemas are awaited after the handler returns.
+   * Wraps a handler so that its follow-ups are validated. Asynchronous schemas are awaited after the handler's work.
    */
   #validatingFollowUps(handle: Handler): Handler {
     if (!this.#validatesInProducer) return handle;
@@ -307,7 +296,7 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
         add(next);
         if (checking !== undefined) pending.push(checking);
       };
-      const result = await handle(Object.assign(task, { followUp }));
+      const result = await finishedResultOf(task, handle(Object.assign(task, { followUp })));
       for (const checking of pending) await checking;
       return result;
     };

@@ -111,11 +111,30 @@ describe('An Observable that a handler returns', () => {
     expect(await ending('seven')).toMatchObject({ state: 'DEAD' });
   });
 
-  it('is left to middleware that subscribes', async () => {
-    let runs = 0;
-    const onRun = async (_task, next) => lastValueFrom(await next());
-    expect(await run({ handlers: () => defer(() => of(++runs)), onRun })).toMatchObject({ result: 1 });
-    expect(runs).toBe(1);
+  it('has ended when `next` resolves, inside the context of the middleware', async () => {
+    const transactions = new AsyncLocalStorage<string>();
+    const seen: unknown[] = [];
+    const onRun = async (_task, next) => void seen.push(await transactions.run('open', next));
+    const forms = formsOf(() => defer(() => of(transactions.getStore())).pipe(delay(10)));
+    for (const form of forms) expect(await run({ ...form, onRun })).toMatchObject({ state: 'COMPLETED' });
+    expect(seen).toEqual(forms.map(() => 'open'));
+  });
+
+  it('gives its error to middleware', async () => {
+    const handlers = () => throwError(() => new RangeError('Declined.'));
+    const onRun = (_task, next) => next().catch(({ message }) => message);
+    expect(await run({ handlers, onRun })).toMatchObject({ state: 'COMPLETED', result: 'Declined.' });
+  });
+
+  it('runs if middleware returns it', async () => {
+    const onRun = async (_task, next) => defer(next);
+    expect(await run({ handlers: () => of(7), onRun })).toMatchObject({ state: 'COMPLETED', result: 7 });
+  });
+
+  it('has its follow-ups checked by an asynchronous schema', async () => {
+    const typed = defineJobs({ job: { payload: z.unknown().refine(async (value) => value !== 'bad') } });
+    const job = ({ followUp }) => defer(() => of(followUp({ type: 'job', payload: 'bad', delayMs: 9_000 })));
+    expect(await run({ handlers: typed.handlers({ job }) })).toMatchObject({ state: 'DEAD' });
   });
 
   it('does not run if it is piped from a Subject, and the warning says what does', async () => {
@@ -129,18 +148,6 @@ describe('An Observable that a handler returns', () => {
     expect([(await run({ handlers: piped, logger }))?.state, calls]).toEqual(['COMPLETED', 0]);
     expect(lines).toEqual([expect.stringMatching(/piped from a Subject.*return lastValueFrom\(…\)/)]);
     expect(await run({ handlers: () => lastValueFrom(piped()) })).toMatchObject({ result: 1 });
-  });
-
-  it('causes a warning if middleware returns nothing in its place', async () => {
-    const { lines, logger } = recordingLogger();
-    const task = await run({
-      handlers: () => of(1),
-      onRun: async (_, next) => {
-        await next();
-      },
-      logger,
-    });
-    expect([task?.state, lines]).toEqual(['COMPLETED', [expect.stringContaining('middleware')]]);
   });
 
   it.each([
@@ -164,6 +171,39 @@ describe('An Observable that a handler returns', () => {
   });
 });
 
+describe('A list of Prisma queries that a handler returns', () => {
+  const prismaQuery = (work: () => unknown) => ({
+    // oxlint-disable-next-line unicorn/no-thenable -- A query of Prisma starts when it is awaited.
+    then: (resolve, reject) => Promise.resolve().then(work).then(resolve, reject),
+    [Symbol.toStringTag]: 'PrismaPromise',
+  });
+
+  it('runs, and its values are the result', async () => {
+    for (const form of formsOf(() => [prismaQuery(() => 1), [prismaQuery(() => 2)], 3]))
+      expect(await run(form)).toMatchObject({ state: 'COMPLETED', result: [1, [2], 3] });
+  });
+
+  it('fails the attempt if a query fails', async () => {
+    const handlers = () => [
+      prismaQuery(() => 1),
+      prismaQuery(() => Promise.reject(new RangeError('No row.'))),
+    ];
+    expect(await run({ handlers })).toMatchObject({ state: 'DEAD', error: { type: 'RangeError' } });
+  });
+});
+
+describe('A response that a handler returns', () => {
+  it.each([
+    [204, 'COMPLETED'],
+    [302, 'DEAD'],
+    [303, 'COMPLETED'],
+    [304, 'COMPLETED'],
+    [404, 'DEAD'],
+  ])('with the status %i leaves its task %s', async (status, state) => {
+    expect(await run({ handlers: () => new Response(null, { status }) })).toMatchObject({ state });
+  });
+});
+
 describe('A result that may be unstarted work', () => {
   const store = { subscribe: () => undefined, '@@observable': () => ({ subscribe: () => undefined }) };
   const lazy: Record<string, () => unknown> = {
@@ -183,6 +223,7 @@ describe('A result that may be unstarted work', () => {
     'a web stream': () => new ReadableStream(),
     'Observables in an array': () => [of(1), of(2)],
     'queries in an array': () => [query(1)],
+    'an Observable that another emits': () => of(of(1)),
     'an Observable in an object': () => ({ sent: of(1) }),
   };
 

@@ -1,8 +1,11 @@
 import { EventEmitter, once } from 'node:events';
+import { inspect } from 'node:util';
 import { describe, expect, it } from '@jest/globals';
+import { pino } from 'pino';
 import { z } from 'zod';
 import { defineJobs, Worker, type WorkerBehaviour } from '../src/index.js';
 import { MemorySpool } from '../src/testing/memory-spool.js';
+import { createTestTask } from '../src/testing/task-for-test.js';
 
 /** Starts a task whose handler loses its lease after its signal has fired, and then returns a result. */
 const loseLeaseAfterSignal = async (more: Partial<WorkerBehaviour>) => {
@@ -60,6 +63,11 @@ describe('A handler that returns after its signal has fired', () => {
       },
     ],
   });
+  const log = pino({}, { write: () => undefined });
+  const blindAfter = (show) => (task, stopped) => {
+    show(task);
+    return blind(task, stopped);
+  };
   const asItIs = passing((signal) => signal);
   const looksAtPassed = (_, stopped) => stopped.then(() => ({ sent: passed.aborted ? 12 : 100 }));
   const jobs = defineJobs({ job: { payload: z.null(), result: z.string() } });
@@ -75,8 +83,28 @@ describe('A handler that returns after its signal has fired', () => {
       released,
     ],
     ['fails after a timeout', partial, { timeoutMs: 1 }, 'DEAD 1'],
-    ['completes if it never read the signal', blind, {}, completed],
-    ['completes if middleware has only passed the signal on', blind, asItIs, completed],
+    ['completes if nobody has taken the signal', blind, {}, completed],
+    ['completes if it has logged its task', blindAfter((task) => log.info({ task })), {}, completed],
+    [
+      'completes after a timeout if it has serialised its task',
+      blindAfter((task) => [JSON.stringify(task), inspect(task, { getters: true })]),
+      { timeoutMs: 1 },
+      completed,
+    ],
+    [
+      'completes if middleware has logged its task',
+      blind,
+      { middleware: [(task, next) => (log.info({ task }), next())] },
+      completed,
+    ],
+    ['gives its task back if it has copied its task', blindAfter((task) => ({ ...task })), {}, released],
+    [
+      'gives its task back if a logger has copied its task',
+      blindAfter((task) => log.info(task)),
+      {},
+      released,
+    ],
+    ['gives its task back if middleware has taken the signal', blind, asItIs, released],
     ['gives its task back if it has read the signal of middleware', looksAtPassed, asItIs, released],
     [
       'gives its task back if middleware has derived a signal',
@@ -89,18 +117,6 @@ describe('A handler that returns after its signal has fired', () => {
       (_, stopped) => stopped.then(() => ({ sent: AbortSignal.any([passed]).aborted ? 12 : 100 })),
       asItIs,
       released,
-    ],
-    [
-      'completes if middleware has only checked the signal before the stop',
-      blind,
-      passing((signal) => signal.throwIfAborted()),
-      completed,
-    ],
-    [
-      'completes if middleware has only read the reason before the stop',
-      blind,
-      passing((signal) => signal.reason),
-      completed,
     ],
     [
       'gives its task back if middleware swallows the reason',
@@ -131,5 +147,27 @@ describe('A handler that returns after its signal has fired', () => {
     setTimeout(() => events.emit('stopped'), 30);
     await stop;
     expect(memory.tasks().map(({ state, attempt }) => `${state} ${attempt}`)).toEqual([end]);
+  });
+});
+
+describe('A logged task', () => {
+  it('shows its fields without its signal, also if the logger redacts one', async () => {
+    const lines: string[] = [];
+    const log = pino({ redact: ['task.payload'] }, { write: (line) => void lines.push(line) });
+    const { client } = new MemorySpool({ queues: { orders: {} } });
+    const show = (task) => {
+      log.info({ task });
+      lines.push(JSON.stringify(task), inspect(task));
+    };
+    const worker = new Worker({ client, queue: 'orders', handlers: show });
+    await worker.start();
+    await client.tasks.enqueueAndWait('orders', { threadId: 'ann', payload: 'secret' });
+    await worker.stop();
+    show(createTestTask({ threadId: 'ann', payload: 'secret' }));
+
+    const shown = lines.map((line) =>
+      ['ann', 'secret', 'signal'].filter((word) => line.includes(word)).join(),
+    );
+    expect(shown).toEqual(['ann', 'ann,secret', 'ann,secret', 'ann', 'ann,secret', 'ann,secret']);
   });
 });

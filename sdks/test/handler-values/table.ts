@@ -83,6 +83,7 @@ export const table: Record<string, Partial<Record<Language, Outcome>>> = {
   'error-as-value': { node: nodeFails, java: javaFails, python: pythonFails },
   'response-not-ok': inAll(failsTwice('RESPONSE_NOT_OK', { work: 2 })),
   'response-ok': { node: dropped, python: dropped },
+  'response-not-modified': { node: dropped },
 
   // Results that cannot be stored. Only a typed job of Node can require its result.
   cycle: inAll(dropped),
@@ -137,6 +138,7 @@ export const table: Record<string, Partial<Record<Language, Outcome>>> = {
 
   // Futures in collections. Node's worker looks only into arrays.
   'awaitables-in-list': { node: notStarted, python: notStarted },
+  'prisma-queries-in-list': { node: completes([7], { work: 1 }) },
   'futures-in-list': { ...inAll(completes([7, 7], { work: 2 })), java: completes(anyResult, { work: 2 }) },
   'failed-future-in-list': {
     node: { ...nodeFails, work: 4 },

@@ -2,6 +2,7 @@ import { defaultPriority, derivedIdempotencyKey, queueConfiguration, type LogLev
 import { silentLogger } from '../logger.js';
 import type { FollowUp } from '../tasks.js';
 import { FollowUps } from '../worker/follow-ups.js';
+import { LoggableTask } from '../worker/loggable-task.js';
 import type { WorkerTask } from '../worker/options.js';
 import { storedProgressOf } from '../worker/stored-values.js';
 
@@ -32,7 +33,7 @@ export const createTestTask = <Payload>(
   const { maxAttempts, keepaliveTimeoutMs } = queueConfiguration.parse({});
   const checked = new FollowUps(id);
   const recorded: TestTask['recorded'] = { followUps: [], logs: [], progress: [] };
-  return {
+  const members: TestTask<Payload> = {
     id,
     queue: 'test',
     threadId: null,
@@ -53,4 +54,5 @@ export const createTestTask = <Payload>(
     ...fields,
     recorded,
   };
+  return Object.assign(new LoggableTask(), members);
 };

@@ -153,11 +153,6 @@ export class WorkerEmitter {
       this.#logUnlessHeard(isHeard, () => this.#log.noteLazyResult(task, error));
   }
 
-  /** Warns that a handler returned an Observable, but its middleware returned nothing, so the work may not have run. */
-  reportIgnoredObservable(task: LeasedTask): void {
-    this.#guarded(() => this.#log.noteIgnoredObservable(task));
-  }
-
   reportPause(task: LeasedTask, forMs: number, reason: string): void {
     this.#guarded(() => this.#log.notePause(task, forMs, reason));
   }

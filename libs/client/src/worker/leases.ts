@@ -160,7 +160,7 @@ export class Leases {
 
   async #checkAll(): Promise<void> {
     const watched = [...this.held.in('running')].filter(
-      (held) => held.signal.isUsed && held.cancelReason === null && held.reservation === null,
+      (held) => held.signal.isTaken && held.cancelReason === null && held.reservation === null,
     );
     // Failed checks are ignored. The keepalives report an outage, and find every loss that a check misses.
     await Promise.allSettled(inBatches(watched).map((batch) => this.#check(batch)));

@@ -53,14 +53,14 @@ export class WorkerLog {
     this.#problems.noteSuccess();
   }
 
+  /** Warns once per task type, because a correct handler can cause this warning with every task. */
   noteLazyResult(task: LeasedTask, error: Error): void {
-    this.#warnOnce(task, `completes without its result: ${error.message}`);
-  }
-
-  noteIgnoredObservable(task: LeasedTask): void {
-    this.#warnOnce(
+    if (this.#warnedTypes.has(task.type) || this.#warnedTypes.size >= maxWarnedTypes) return;
+    this.#warnedTypes.add(task.type);
+    const type = task.type === null ? 'without a type' : `of the type ${task.type}`;
+    this.#warn(
       task,
-      'has a handler that returns an Observable, but its middleware returns nothing. Unless the middleware subscribes, the work does not run.',
+      `Task ${task.id} completes without its result: ${error.message} This warning is not repeated for tasks ${type}.`,
     );
   }
 
@@ -87,14 +87,6 @@ export class WorkerLog {
       task,
       `Task ${task.id} cannot pause its limit key, so its attempt fails. ${detail} This warning is not repeated.`,
     );
-  }
-
-  /** Warns once per task type, because a correct handler can cause these warnings with every task. */
-  #warnOnce(task: LeasedTask, what: string): void {
-    if (this.#warnedTypes.has(task.type) || this.#warnedTypes.size >= maxWarnedTypes) return;
-    this.#warnedTypes.add(task.type);
-    const type = task.type === null ? 'without a type' : `of the type ${task.type}`;
-    this.#warn(task, `Task ${task.id} ${what} This warning is not repeated for tasks ${type}.`);
   }
 
   #warn(task: LeasedTask, message: string): void {

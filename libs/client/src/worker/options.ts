@@ -20,12 +20,13 @@ export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reserva
    * - `HandlerTimeoutError`: the handler has exceeded its `timeoutMs`.
    * - `WorkerStoppedError`: the grace period of `worker.stop()` has ended.
    *
-   * If a handler has read the signal and returns after it fired, its work counts as unfinished, whatever it returns. A
-   * stop then releases the task, and a timeout fails the attempt. A handler that keeps running still counts towards
-   * `concurrency`, and this process starts no other task of its thread until it returns.
+   * Whoever takes the signal, handler or middleware, may stop early. So if the handler then returns after the signal has
+   * fired, its work counts as unfinished, whatever it returns. A stop releases the task, and a timeout fails the
+   * attempt. A handler that keeps running still counts towards `concurrency`, and this process starts no other task of
+   * its thread until it returns.
    *
-   * A copy such as `{ ...task }` reads the signal. Middleware that only passes the signal on does not count, but
-   * middleware that checks it or listens to it does.
+   * `JSON.stringify` and `inspect` leave the signal out, so pino's `log.info({ task })` does not take it. A copy does,
+   * such as `{ ...task }`, `log.info(task)`, or the copy that a logger makes to redact a field of the task.
    */
   readonly signal: AbortSignal;
   /**
@@ -60,25 +61,25 @@ export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reserva
 
 /**
  * Processes a task. Its return value is the task's result, and an exception fails the attempt. So does a returned
- * `Error`, and a `Response` that is not ok (`RESPONSE_NOT_OK`). Middleware sees both as exceptions. If the result is
- * not JSON or is too large, the task completes with the reason as its `resultError`.
+ * `Error`, and a `Response` whose status is not 2xx, 303 or 304 (`RESPONSE_NOT_OK`). Middleware sees both as
+ * exceptions. If the result is not JSON or is too large, the task completes with the reason as its `resultError`.
  *
- * Some results stand for work. The worker looks at what the outermost middleware returns:
+ * Some results stand for work, which the worker finishes before a middleware's `next()` resolves:
  *
  * - It awaits a promise or another thenable.
- * - It waits until all real promises of an array have settled, as for `ids.map(send)`. A rejection fails the attempt,
- *   and otherwise their values are the result.
+ * - It waits until all real promises and Prisma queries of an array have settled, as for `ids.map(send)`. A rejection
+ *   fails the attempt, and otherwise their values are the result.
  * - It subscribes once to an Observable, and waits for the end. The last value is the result, an empty Observable is a
  *   success, and an error fails the attempt. When `task.signal` fires, the worker unsubscribes, and the task does not
  *   complete.
  * - It does not run a function, a stream that has not ended, an iterator, a Subject or a pipe from one, or an array of
- *   Observables or queries. The task completes with a `resultError`. A typed job that requires a result dies with
- *   `UNUSABLE_RESULT`.
+ *   Observables or of other thenables. The task completes with a `resultError`. A typed job that requires a result dies
+ *   with `UNUSABLE_RESULT`.
  * - It fails the attempt with `LAZY_RESULT` if the handler is a generator function that nothing has iterated.
  *
- * Do not return an endless Observable, or a cold one to which you have already subscribed, because that would run
- * twice. The worker subscribes after the middleware has ended. Return `lastValueFrom(observable)` if the work must run
- * inside a middleware's transaction or span, or if the Observable is piped from a Subject.
+ * Do not return an endless Observable. A cold Observable to which you have already subscribed would run twice, and so
+ * would the queries that you have passed to Prisma's `$transaction`. Return `lastValueFrom(observable)` if the
+ * Observable is piped from a Subject.
  *
  * A task runs at least once. Send other systems an id from your payload, or else `idempotencyKeyOf(task)`, so that they
  * can recognise a repeated request. Do not send `task.id`, because a restart changes it. Also send `task.leaseToken`,
@@ -125,7 +126,10 @@ export type WorkerConnection =
 /** Wraps a run: calls `run` once and returns its result. */
 export type AroundRun = (task: WorkerTask, run: () => Promise<unknown>) => Promise<unknown>;
 
-/** Wraps a handler: calls `next` once and returns its result. An exception fails the attempt. */
+/**
+ * Wraps a handler: calls `next` once and returns its result. `next` resolves when the handler's work has finished, such
+ * as an Observable that it returns. An exception fails the attempt.
+ */
 export type HandlerMiddleware = <Result>(task: WorkerTask, next: () => Promise<Result>) => Promise<Result>;
 
 /**

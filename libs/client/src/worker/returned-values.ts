@@ -11,18 +11,26 @@ class ResponseNotOkError extends Error {
   }
 }
 
+/** A 303 answers a POST that has succeeded, and a 304 a request that needed no change. */
+const otherSuccesses: ReadonlySet<unknown> = new Set([303, 304]);
+
 const failureIn = (value: unknown): Error | undefined => {
   if (!isRecord(value)) return undefined;
   if (isError(value)) return value;
-  const isNotOk = builtInClassOf(value) === 'Response' && value['ok'] === false;
+  const isNotOk =
+    builtInClassOf(value) === 'Response' && value['ok'] === false && !otherSuccesses.has(value['status']);
   return isNotOk ? new ResponseNotOkError(Number(value['status'])) : undefined;
 };
 
 /** A limit, because an array can contain itself. */
 const maxDepth = 3;
 
-/** Another thenable, such as a database query, may start its work when it is awaited, or even repeat it. */
-const isPromise = (value: unknown): boolean => isRecord(value) && builtInClassOf(value) === 'Promise';
+/**
+ * A query of Prisma starts when it is first awaited, and a second `await` gets the same outcome. Another thenable, such
+ * as a query of Knex, may repeat its work for each `await`.
+ */
+const isPromise = (value: unknown): boolean =>
+  isRecord(value) && ['Promise', 'PrismaPromise'].includes(builtInClassOf(value));
 
 const holdsPromise = (value: unknown, depth = 0): value is unknown[] =>
   depth < maxDepth &&
@@ -42,7 +50,7 @@ const valuesOf = async (items: readonly unknown[], depth = 1): Promise<unknown[]
 };
 
 /**
- * Throws a returned error, and an error for a response that is not ok. For an array with promises, it returns a promise
+ * Throws a returned error, and an error for the response of a failure. For an array with promises, it returns a promise
  * of the values. Any other value is returned as it is.
  */
 export const resultOf = (returned: unknown): unknown => {

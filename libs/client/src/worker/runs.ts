@@ -12,12 +12,10 @@ import type { KeyPauses } from './key-pauses.js';
 import type { Leases } from './leases.js';
 import type { Reservations } from './lookahead/reservations.js';
 import { lazyResultErrorOf } from './lazy-results.js';
-import { isObservable, lastValueOf } from './observables.js';
 import type { WorkerSettings } from './options.js';
-import { resultOf } from './returned-values.js';
 import { RunLog } from './run-log.js';
 import { settlementOf, type RunEnding } from './settlement.js';
-import { finishedResultOf, workerTaskOf } from './worker-task.js';
+import { awaitedResultOf, finishedResultOf, workerTaskOf } from './worker-task.js';
 
 /** How long a handler may take to return after its signal fired, before it is overdue. */
 export const abortGraceMs = 500;
@@ -191,17 +189,18 @@ export class Runs {
   }
 
   async #handle(held: HeldTask, log: RunLog): Promise<RunEnding> {
-    const { settings, events, onProgress, inContext } = this.parts;
+    const { settings, onProgress, inContext } = this.parts;
     const handler = settings.chooseHandler(held.task.type);
     if (handler === null) return { kind: 'threw', thrown: new NoHandlerError(held.task.type) };
     const followUps = new FollowUps(held.task.id);
     const task = workerTaskOf(held, onProgress, settings.logger, { log, followUps });
-    const { signal } = held;
+    // Middleware can call the handler several times.
+    let openCalls = 0;
     let hasFinished = false;
     let returned: unknown;
     const handle = async () => {
       const { count } = followUps;
-      signal.openHandlers += 1;
+      openCalls += 1;
       try {
         returned = await finishedResultOf(task, handler.handle(task));
         hasFinished = true;
@@ -212,18 +211,17 @@ export class Runs {
         followUps.truncate(count);
         throw error;
       } finally {
-        signal.openHandlers -= 1;
+        openCalls -= 1;
       }
     };
     // Middleware can catch the reason of the signal, return before the handler, or run a generator that it returns.
     const mayBeUnfinished = () =>
-      !hasFinished || (signal.isUsed && lazyResultErrorOf(returned, true) !== null);
+      !hasFinished || (held.signal.isTaken && lazyResultErrorOf(returned, true) !== null);
     const run = async () => {
-      const result = await resultOf(await settings.onRun(task, handle));
+      const result = await awaitedResultOf(task, settings.onRun(task, handle));
       assertHandlerStarted(task);
       if (held.cancelReason !== null && mayBeUnfinished()) throw held.cancelReason;
-      if (result === undefined && isObservable(returned)) events.reportIgnoredObservable(held.task);
-      return isObservable(result) ? resultOf(await lastValueOf(result, signal.take())) : result;
+      return result;
     };
     const lastWaitAtMs = performance.now() + (handler.timeoutMs ?? Infinity) + held.timeoutMs;
     const leave = this.parts.exclusion.enter(held);
@@ -233,7 +231,7 @@ export class Runs {
       this.#keepSlot(held, running, leave),
     );
     const added = followUps.close();
-    const areIncomplete = signal.openHandlers > 0;
+    const areIncomplete = openCalls > 0;
     if (ending.kind === 'abandoned') this.#keepLease(held, running, ending.reason, lastWaitAtMs);
     else leave();
     if (ending.kind !== 'returned' || added.length === 0) return ending;

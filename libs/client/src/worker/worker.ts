@@ -242,7 +242,7 @@ export class Worker {
   /**
    * Stops the worker. It releases the tasks that it has not started, and gives running handlers `graceMs` to finish.
    * After that, it fires their signals, and waits half a second for them. It releases the task of each handler that
-   * throws or has read its signal. A handler that returns without having read it completes its task.
+   * throws or whose signal is taken. Any other handler that returns completes its task.
    *
    * Resolves when Spool has confirmed all outcomes, at most 5.5 s after the grace period. A second call waits for the
    * same stop.
