@@ -26,7 +26,11 @@ public interface Codec {
    * The default codec: Jackson 3 if it is on the class path, and otherwise Jackson 2.
    *
    * <p>With any mapper, {@link Jackson3Codec} and {@link Jackson2Codec} refuse to read a decimal
-   * such as {@code 19.90} or {@code 19.0} into an {@code int} or a {@code long}.
+   * such as {@code 19.90} or {@code 19.0} into an {@code int} or a {@code long}. They also refuse
+   * {@code null} for a primitive, and JSON that lacks a primitive component of a record or a
+   * primitive parameter of a constructor. Such a value may be missing only if the mapper itself
+   * leaves it out, as with {@code @JsonIgnore} or the inclusion {@code NON_DEFAULT}. A field or a
+   * setter that the JSON does not name keeps its initial value.
    */
   static Codec detect() {
     if (ClassPath.has("tools.jackson.databind.ObjectMapper")) {

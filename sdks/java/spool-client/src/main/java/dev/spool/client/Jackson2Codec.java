@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.lang.reflect.Type;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A codec for Jackson 2. Decimals stay exact, also in a map or a tree. */
@@ -29,10 +29,19 @@ public final class Jackson2Codec extends JacksonCodec implements Codec {
 
   /** Uses your mapper, without changing it. */
   public Jackson2Codec(ObjectMapper mapper) {
+    this(
+        mapper,
+        new MapperCopy(mapper)
+            .registerModule(
+                new SimpleModule("spool").setDeserializerModifier(new Jackson2Primitives()))
+            .reader()
+            .with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES));
+  }
+
+  private Jackson2Codec(ObjectMapper mapper, ObjectReader reader) {
     this.mapper = mapper;
     this.reader =
-        mapper
-            .reader()
+        reader
             .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .without(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
@@ -57,7 +66,23 @@ public final class Jackson2Codec extends JacksonCodec implements Codec {
   }
 
   @Override
-  List<String> mistakesIn(Type type) {
-    return new Jackson2Mistakes(mapper).in(type);
+  JacksonMistakes<?, ?> newMistakes() {
+    return new Jackson2Mistakes(mapper);
+  }
+
+  @Override
+  Codec withOptionalPrimitives() {
+    return new Jackson2Codec(mapper, mapper.reader());
+  }
+
+  /** {@code ObjectMapper.copy()} throws for an application's subclass that does not override it. */
+  private static final class MapperCopy extends ObjectMapper {
+    private static final long serialVersionUID = 1;
+
+    MapperCopy(ObjectMapper mapper) {
+      super(mapper);
+      // The original configuration also gets the subtypes and mix-ins that are registered later.
+      setConfig(mapper.getDeserializationConfig());
+    }
   }
 }

@@ -1,13 +1,13 @@
 package dev.spool.client;
 
 import java.lang.reflect.Type;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 
 /** A codec for Jackson 3. Decimals stay exact, also in a map or a tree. */
 public final class Jackson3Codec extends JacksonCodec implements Codec {
@@ -16,20 +16,25 @@ public final class Jackson3Codec extends JacksonCodec implements Codec {
 
   /** Uses the Jackson modules on the class path, and ignores unknown properties. */
   public Jackson3Codec() {
-    this(
-        JsonMapper.builder()
-            .findAndAddModules()
-            // Tasks that were enqueued before a record got a new component must stay readable.
-            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .build());
+    this(JsonMapper.builder().findAndAddModules().build());
   }
 
   /** Uses your mapper. */
   public Jackson3Codec(ObjectMapper mapper) {
+    this(
+        mapper,
+        mapper
+            .rebuild()
+            .addModule(new SimpleModule("spool").setDeserializerModifier(new Jackson3Primitives()))
+            .build()
+            .reader()
+            .with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES));
+  }
+
+  private Jackson3Codec(ObjectMapper mapper, ObjectReader reader) {
     this.mapper = mapper;
     this.reader =
-        mapper
-            .reader()
+        reader
             .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .without(DeserializationFeature.ACCEPT_FLOAT_AS_INT);
   }
@@ -53,7 +58,13 @@ public final class Jackson3Codec extends JacksonCodec implements Codec {
   }
 
   @Override
-  List<String> mistakesIn(Type type) {
-    return new Jackson3Mistakes(mapper).in(type);
+  JacksonMistakes<?, ?> newMistakes() {
+    return new Jackson3Mistakes(mapper);
+  }
+
+  @Override
+  Codec withOptionalPrimitives() {
+    return new Jackson3Codec(
+        mapper, mapper.reader().without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES));
   }
 }

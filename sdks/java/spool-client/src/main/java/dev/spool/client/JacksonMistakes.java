@@ -33,6 +33,7 @@ abstract class JacksonMistakes<T, D> {
 
   private final Set<T> seen = new HashSet<>();
   private final Set<String> found = new LinkedHashSet<>();
+  private final Set<String> abstractTypes = new HashSet<>();
 
   abstract boolean hasProblemHandlers();
 
@@ -55,6 +56,11 @@ abstract class JacksonMistakes<T, D> {
     return List.copyOf(found);
   }
 
+  /** Those of the mistakes that name an abstract type without type information. */
+  final List<String> abstractTypesIn(Type type) {
+    return in(type).stream().filter(abstractTypes::contains).toList();
+  }
+
   /** Whether a mismatch of the input is the fault of the class. */
   final boolean explainsMismatch(@Nullable Class<?> target, @Nullable String message) {
     return target != null
@@ -72,9 +78,11 @@ abstract class JacksonMistakes<T, D> {
 
   final void visitAbstract(Class<?> type, boolean isReadById) {
     if (!isReadById) {
-      report(
+      String mistake =
           type.getName()
-              + " is abstract. Name its subclasses with @JsonTypeInfo and @JsonSubTypes.");
+              + " is abstract. Name its subclasses with @JsonTypeInfo and @JsonSubTypes.";
+      abstractTypes.add(mistake);
+      report(mistake);
     }
   }
 

@@ -34,21 +34,30 @@ public final class NewTask {
   }
 
   private final @Nullable Object payload;
+  private final @Nullable Class<?> definedType;
   private final Json options;
 
-  private NewTask(@Nullable Object payload, Json options) {
+  private NewTask(@Nullable Object payload, @Nullable Class<?> definedType, Json options) {
     this.payload = payload;
+    this.definedType = definedType;
     this.options = options;
   }
 
   /** A task without a type. */
   public static NewTask of(@Nullable Object payload) {
-    return new NewTask(payload, new Json());
+    return new NewTask(payload, null, new Json());
   }
 
   /** A task with a type, by which a worker chooses the handler. */
   public static NewTask of(String type, @Nullable Object payload) {
     return of(payload).with("type", Checks.label("type", type));
+  }
+
+  static NewTask definedBy(TaskDefinition<?> definition, @Nullable Object payload) {
+    return new NewTask(
+        payload,
+        definition.payloadType(),
+        new Json().put("type", definition.type()).put("queue", definition.queue()));
   }
 
   /** Tasks with the same thread id run one at a time. */
@@ -266,6 +275,9 @@ public final class NewTask {
     Checks.require(
         dedupMode() == DedupMode.DEBOUNCE || !options.has("maxDelayMs"),
         "A maxDelay needs the dedupMode DEBOUNCE.");
+    if (definedType != null && codec instanceof JacksonCodec jackson) {
+      jackson.requireTypeInformation(definedType);
+    }
     return options
         .copy()
         .put("queue", null)
@@ -274,7 +286,7 @@ public final class NewTask {
   }
 
   NewTask with(String name, @Nullable Object value) {
-    return new NewTask(payload, options.copy().put(name, value));
+    return new NewTask(payload, definedType, options.copy().put(name, value));
   }
 
   /** Equal tasks have equal payloads and the same options, so that a mock can match them. */

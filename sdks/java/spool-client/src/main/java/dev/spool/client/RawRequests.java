@@ -132,7 +132,7 @@ final class RawRequests {
   private synchronized Codec plain() {
     if (plain == null) {
       try {
-        plain = Codec.detect();
+        plain = ((JacksonCodec) Codec.detect()).withOptionalPrimitives();
       } catch (IllegalStateException noJackson) {
         plain = codec;
       }

@@ -19,9 +19,14 @@ public final class TaskDefinition<P> {
     return new TaskDefinition<>(queue, type, payloadType);
   }
 
-  /** A task that knows its queue, so you can leave the queue out when you enqueue it. */
+  /**
+   * A task that knows its queue, so you can leave the queue out when you enqueue it.
+   *
+   * <p>With Jackson, the enqueue throws {@link IllegalArgumentException} if the payload class is or
+   * contains an abstract type without type information, such as a plain sealed interface.
+   */
   public NewTask task(P payload) {
-    return NewTask.of(type, payload).with("queue", queue);
+    return NewTask.definedBy(this, payload);
   }
 
   public String queue() {

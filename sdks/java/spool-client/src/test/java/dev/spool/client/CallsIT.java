@@ -20,6 +20,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CallsIT extends WithSpool {
+  record Retention(long deadMs, boolean keepDead) {}
+
+  record QueueWithRetention(Retention retention) {}
+
+  @Test
+  void readsAResponseThatLeavesOutAFalseSetting() {
+    String name = newQueue(new QueueSettings().withRetentionDead(LONG));
+    assertThat(spool.request("GET", "/v1/queues/{queue}", null, QueueWithRetention.class, name))
+        .isEqualTo(new QueueWithRetention(new Retention(LONG.toMillis(), false)));
+  }
+
   final TaskDefinition<Integer> divide = TaskDefinition.of(queue, "divide", Integer.class);
   final SpoolFixture fixture = new SpoolFixture(spool);
 

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,59 @@ class TaskDefinitionTest {
               return null;
             });
     assertThat(run.followUps(Integer.class)).map(TaskView::queue).containsExactly("q");
+  }
+
+  sealed interface Entry {}
+
+  record Debit(long cents) implements Entry {}
+
+  record Credit(long cents) implements Entry {}
+
+  record Statement(List<Entry> entries) {}
+
+  @Test
+  void refusesAPayloadWhoseJsonWouldNotNameItsSubclass() {
+    NewTask debit = TaskDefinition.of("q", "t", Entry.class).task(new Debit(5)).withPriority(1);
+    NewTask nested =
+        TaskDefinition.of("q", "t", Statement.class).task(new Statement(List.of(new Credit(5))));
+    for (Codec codec : ValuesTest.codecs()) {
+      var client = new FakeSpool(codec);
+      List<Runnable> calls =
+          List.of(
+              () -> client.enqueue(debit),
+              () -> client.enqueue(nested),
+              () -> client.enqueueBatch("q", List.of(COUNT.task(1), debit)),
+              () -> client.enqueueJoin("q", List.of(COUNT.task(1)), NewJoin.of(debit)),
+              () ->
+                  client.putSchedule("s", ScheduleSettings.of(debit).withEvery(Duration.ofDays(1))),
+              () -> client.toJson("q", debit));
+      assertThat(calls)
+          .allSatisfy(call ->
+              assertThatThrownBy(call::run)
+                  .isInstanceOf(IllegalArgumentException.class)
+                  .hasMessageContainingAll("Entry is abstract", "@JsonTypeInfo"));
+      assertThat(client.enqueued("q", Object.class)).isEmpty();
+    }
+  }
+
+  @Test
+  void acceptsAPayloadWhoseJsonIsWhole() {
+    var pets = TaskDefinition.of("q", "pet", PayloadClassTest.Pet.class);
+    var cat = new PayloadClassTest.Cat(1);
+    for (Codec codec : ValuesTest.codecs()) {
+      var client = new FakeSpool(codec);
+      client.enqueue(pets.task(cat));
+      client.enqueue(TaskDefinition.of("q", "debit", Debit.class).task(new Debit(5)));
+      client.enqueue(TaskDefinition.of("q", "none", Void.class).task(null));
+      client.enqueue(TaskDefinition.of("q", "map", Map.class).task(Map.of("a", 1)));
+      client.enqueue(TaskDefinition.of("q", "usual", PayloadClassTest.Usual.class).task(null));
+      // A handler in another language can read this one.
+      client.enqueue(
+          TaskDefinition.of("q", "two", PayloadClassTest.TwoConstructors.class)
+              .task(new PayloadClassTest.TwoConstructors(1, "a")));
+      assertThat(client.enqueued(pets)).map(TaskView::payload).containsExactly(cat);
+      assertThat(client.enqueued("q", Object.class)).hasSize(6);
+    }
   }
 
   @Test

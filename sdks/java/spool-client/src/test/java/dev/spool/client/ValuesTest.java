@@ -43,8 +43,7 @@ class ValuesTest {
   @ParameterizedTest
   @MethodSource("codecs")
   void acceptsAddedAndMissingFieldsButCutsNoFraction(Codec codec) {
-    assertThat(codec.decode("{\"amount\":1,\"more\":2}", Price.class))
-        .isEqualTo(new Price(0, BigDecimal.ONE));
+    assertThat(codec.decode("{\"id\":1,\"more\":2}", Price.class)).isEqualTo(new Price(1, null));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> codec.decode("{\"id\":1.5}", Price.class))
         .withMessageContaining("\"id\"");
