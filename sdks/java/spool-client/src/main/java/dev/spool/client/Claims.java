@@ -6,6 +6,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Asks Spool for tasks, and gives back those that the worker will not run or never received. */
@@ -21,7 +22,8 @@ final class Claims {
 
   final String workerId;
   private final Transport transport;
-  private final WorkerSettings settings;
+  private final String queue;
+  private final Supplier<WorkerSettings> currentSettings;
   private final OutageLog outage;
   private final Consumer<Lease> onLease;
   private final Runnable onChange;
@@ -37,17 +39,18 @@ final class Claims {
 
   Claims(
       Transport transport,
-      WorkerSettings settings,
+      Supplier<WorkerSettings> currentSettings,
       OutageLog outage,
       Consumer<Lease> onLease,
       Runnable onChange) {
+    WorkerSettings settings = currentSettings.get();
     this.transport = transport;
-    this.settings = settings;
+    this.queue = settings.queue();
+    this.currentSettings = currentSettings;
     this.outage = outage;
     this.onLease = onLease;
     this.onChange = onChange;
-    workerId =
-        Optional.ofNullable(settings.workerId()).orElseGet(() -> WorkerIds.take(settings.queue()));
+    workerId = Optional.ofNullable(settings.workerId()).orElseGet(() -> WorkerIds.take(queue));
     ownTimeoutMs =
         settings.keepaliveTimeout() == null ? null : settings.keepaliveTimeout().toMillis();
   }
@@ -102,6 +105,7 @@ final class Claims {
   void abortPoll() {
     if (abortPoll != null) {
       abortPoll.run();
+      abortPoll = null;
     }
   }
 
@@ -131,6 +135,7 @@ final class Claims {
   }
 
   private Json dequeue(int max) {
+    WorkerSettings settings = currentSettings.get();
     return new Json()
         .put("workerId", workerId)
         .put("max", max)
@@ -196,9 +201,7 @@ final class Claims {
   private <T> Answer<T> post(
       String action, Json body, String id, long timeoutMs, Function<Json, T> reader) {
     var request =
-        transport
-            .post("queues/" + settings.queue() + "/" + action, body)
-            .header("Spool-Dequeue-Id", id);
+        transport.post("queues/" + queue + "/" + action, body).header("Spool-Dequeue-Id", id);
     long sentAt = Time.now();
     return transport.send(
         request,
@@ -229,7 +232,7 @@ final class Claims {
     // Only the first calls of an outage can have leased tasks, and the others must not pile up.
     boolean isPatient = givingBack < MAX_PATIENT_CANCELS;
     giveBack(
-        "queues/" + settings.queue() + "/cancel-dequeues",
+        "queues/" + queue + "/cancel-dequeues",
         new Json().put("dequeueIds", List.of(id)),
         response -> response.list("releasedIds", String.class),
         isPatient ? leaseMs + Repeats.MAX_OUTAGE_MS : Math.min(leaseMs, 120_000));

@@ -50,7 +50,7 @@ final class RemoteWorker extends SpoolWorker {
     this.transport = transport;
     outage = new OutageLog(settings.queue());
     keepalives = new Keepalives(transport, outage);
-    claims = new Claims(transport, settings, outage, this::hold, this::wake);
+    claims = new Claims(transport, () -> this.settings, outage, this::hold, this::wake);
     reports = new Reports(claims, keepalives, outage, this::wake);
     keyPauses = new KeyPauses(transport, claims, outage, this::wake);
     handlers = Executors.newCachedThreadPool(settings.threads());
@@ -67,6 +67,13 @@ final class RemoteWorker extends SpoolWorker {
     Log.info("The worker " + claims.workerId + " of queue " + queue() + " has started.");
     keeper.start();
     return this;
+  }
+
+  @Override
+  public synchronized void addHandlersOf(Builder builder) {
+    super.addHandlersOf(builder);
+    // The open dequeue asks only for the former types.
+    Loop.run(claims::abortPoll);
   }
 
   @Override

@@ -36,7 +36,7 @@ public abstract class SpoolWorker implements AutoCloseable {
     STOPPED
   }
 
-  final WorkerSettings settings;
+  volatile WorkerSettings settings;
 
   SpoolWorker(WorkerSettings settings) {
     this.settings = settings;
@@ -55,6 +55,24 @@ public abstract class SpoolWorker implements AutoCloseable {
   /** How long handlers may go on after {@link #close}. */
   public Duration stopTimeout() {
     return settings.stopTimeout();
+  }
+
+  /**
+   * For frameworks that find a handler after the start: takes over the builder's handlers for the
+   * types that have none yet. The builder's options do not apply.
+   */
+  public synchronized void addHandlersOf(Builder builder) {
+    Checks.require(
+        builder.queue.equals(queue()),
+        "The worker of queue %s cannot take the handlers of queue %s.",
+        queue(),
+        builder.queue);
+    WorkerSettings wider = settings.withRoutes(builder.routes, builder.others);
+    wider
+        .allRoutes()
+        .filter(route -> settings.allRoutes().noneMatch(route::equals))
+        .forEach(builder::check);
+    settings = wider;
   }
 
   /** How many handlers are running. */

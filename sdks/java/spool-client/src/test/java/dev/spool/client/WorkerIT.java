@@ -30,6 +30,23 @@ class WorkerIT extends WithSpool {
   }
 
   @Test
+  void takesTheTasksOfAnAddedHandlerAtOnce() {
+    try (var worker = spool.worker(queue).handle("a", Long.class, task -> "first").start()) {
+      assertThat(resultOf(NewTask.of("a", 1))).isEqualTo("first");
+      worker.addHandlersOf(
+          spool
+              .worker(queue)
+              .handle("a", Long.class, task -> "second")
+              .handle("b", Long.class, task -> "added"));
+      // The dequeue that was open would wait for 15 seconds.
+      assertThat(
+              spool.enqueueAndWait(queue, NewTask.of("b", 1), String.class, Duration.ofSeconds(10)))
+          .isEqualTo("added");
+      assertThat(resultOf(NewTask.of("a", 1))).isEqualTo("first");
+    }
+  }
+
+  @Test
   @SuppressWarnings("FutureReturnValueIgnored")
   void keepsItsOnlySlotWhateverAHandlerDoes() {
     var threads = new AtomicInteger();

@@ -36,9 +36,9 @@ final class HandlerMethod implements Handler<Object> {
   private final List<Class<?>> parameters;
   private final Type payloadType;
 
-  HandlerMethod(Class<?> owner, Method method, Supplier<Object> bean) {
+  /** Checks the method on {@code instance}, and calls it on what {@code bean} gives for a task. */
+  HandlerMethod(Class<?> owner, Method method, Object instance, Supplier<Object> bean) {
     this.bean = bean;
-    Object instance = bean.get();
     Assert.state(!Modifier.isStatic(method.getModifiers()), "It must not be static.");
     Assert.state(
         !(AopUtils.isCglibProxy(instance) && Modifier.isFinal(method.getModifiers())),

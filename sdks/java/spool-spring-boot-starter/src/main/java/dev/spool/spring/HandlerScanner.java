@@ -6,15 +6,15 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.commons.logging.LogFactory;
-import org.springframework.aop.framework.AopProxyUtils;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
@@ -37,8 +37,9 @@ final class HandlerScanner {
           "org.springframework.transaction.TransactionDefinition",
           HandlerScanner.class.getClassLoader());
 
-  private final Map<String, List<FoundHandler<?>>> queues = new TreeMap<>();
-  private final Set<String> checked = new HashSet<>();
+  private final FoundHandlers found = new FoundHandlers();
+  private final Set<String> checked = ConcurrentHashMap.newKeySet();
+  private final Map<String, Class<?>> ownersByBean = new ConcurrentHashMap<>();
   private final ConfigurableApplicationContext context;
   private final PayloadValidation validation;
 
@@ -47,14 +48,12 @@ final class HandlerScanner {
     validation = new PayloadValidation(context);
   }
 
-  /** Returns the handlers by queue. */
-  static Map<String, List<FoundHandler<?>>> scan(ConfigurableApplicationContext context) {
+  static HandlerScanner scan(ConfigurableApplicationContext context) {
     var scanner = new HandlerScanner(context);
-    var owners = new HashSet<Class<?>>();
     var proxies = new ArrayList<String>();
     for (String bean : context.getBeanNamesForType(Object.class)) {
       Class<?> owner = classOf(context.getBeanFactory(), bean);
-      owners.add(owner);
+      scanner.ownersByBean.put(bean, owner);
       scanner.addMethods(bean, owner);
       if (Proxy.isProxyClass(owner)
           && context.getBeanFactory().containsSingleton(bean)
@@ -65,16 +64,51 @@ final class HandlerScanner {
     for (String bean : context.getBeanNamesForType(TaskHandler.class)) {
       scanner.addBean(bean, (TaskHandler<?>) context.getBean(bean));
     }
-    proxies.forEach(bean -> scanner.addHidden(bean, owners));
-    return scanner.queues;
+    proxies.forEach(scanner::addHidden);
+    return scanner;
+  }
+
+  FoundHandlers found() {
+    return found;
+  }
+
+  /**
+   * Adds the handlers that the declared type of a new bean did not show, and returns their queues.
+   */
+  Set<String> addAppeared(String name, Object instance) {
+    Class<?> owner = AppearingBeans.classOf(instance);
+    if (ownersByBean.containsValue(owner)) {
+      return Set.of();
+    }
+    boolean isScoped = ScopedProxyUtils.isScopedTarget(name);
+    String bean = isScoped ? ScopedProxyUtils.getOriginalBeanName(name) : name;
+    Class<?> declared = ownersByBean.getOrDefault(bean, Object.class);
+    Collection<SpoolHandler> known = annotatedMethods(declared).values();
+    // An invalid handler fails the creation of its bean, so no other handler of that bean may stay.
+    var added = new HandlerScanner(context);
+    annotatedMethods(owner)
+        .forEach((method, annotation) -> {
+          if (!known.contains(annotation)) {
+            added.addMethod(bean, owner, method, () -> isScoped ? context.getBean(bean) : instance);
+          }
+        });
+    synchronized (this) {
+      // Two threads can create a prototype at the same time.
+      if (ownersByBean.get(bean) != owner) {
+        found.addAll(added.found);
+        ownersByBean.put(bean, owner);
+      }
+    }
+    return added.found.queues();
   }
 
   /** Spring does not record the class behind a proxy of interfaces that an application creates. */
-  private void addHidden(String bean, Set<Class<?>> scanned) {
+  private void addHidden(String bean) {
     try {
-      Class<?> owner = AopProxyUtils.ultimateTargetClass(context.getBean(bean));
+      Class<?> owner = AppearingBeans.classOf(context.getBean(bean));
       // The target of the proxy can be a bean too.
-      if (scanned.add(owner)) {
+      if (!ownersByBean.containsValue(owner)) {
+        ownersByBean.put(bean, owner);
         addMethods(bean, owner);
       }
     } catch (RuntimeException e) {
@@ -87,26 +121,31 @@ final class HandlerScanner {
 
   private void addMethods(String bean, Class<?> owner) {
     annotatedMethods(owner)
-        .forEach((method, annotation) -> addMethod(bean, owner, method, annotation));
+        .keySet()
+        .forEach(method -> addMethod(bean, owner, method, () -> context.getBean(bean)));
   }
 
-  private void addMethod(String bean, Class<?> owner, Method method, SpoolHandler annotation) {
+  private void addMethod(String bean, Class<?> owner, Method method, Supplier<Object> instance) {
+    SpoolHandler annotation = Objects.requireNonNull(annotationOf(method));
     String name = nameOf(bean, owner, method);
     try {
       Supplier<Object> lookup = () -> context.getBean(bean);
       var handler =
           new HandlerMethod(
-              owner, method, context.isSingleton(bean) ? SingletonSupplier.of(lookup) : lookup);
+              owner,
+              method,
+              instance.get(),
+              context.isSingleton(bean) ? SingletonSupplier.of(lookup) : lookup);
       if (annotation.definition().isEmpty() && annotation.definedIn() == void.class) {
         Assert.state(!annotation.queue().isEmpty(), "It needs a queue or a definition.");
         String type = annotation.type().isEmpty() ? null : resolve(annotation.type());
-        add(
+        found.add(
             resolve(annotation.queue()),
             validation.ifAnnotated(
                 method, new FoundHandler<>(name, type, handler.payloadType(), handler)));
       } else {
         TaskDefinition<?> definition = NamedDefinition.of(annotation, owner, handler.payloadType());
-        add(
+        found.add(
             definition.queue(),
             validation.always(
                 new FoundHandler<>(name, definition.type(), definition.payloadType(), handler)));
@@ -121,7 +160,7 @@ final class HandlerScanner {
 
   private <P> void addBean(String name, TaskHandler<P> bean) {
     TaskDefinition<P> definition = bean.definition;
-    add(
+    found.add(
         definition.queue(),
         validation.always(
             new FoundHandler<P>(
@@ -219,16 +258,6 @@ final class HandlerScanner {
     return "%s.%s (bean '%s')".formatted(owner.getName(), method.getName(), bean);
   }
 
-  private void add(String queue, FoundHandler<?> handler) {
-    List<FoundHandler<?>> handlers = queues.computeIfAbsent(queue, key -> new ArrayList<>());
-    for (FoundHandler<?> other : handlers) {
-      Assert.state(
-          !Objects.equals(other.type(), handler.type()),
-          () -> other + " has the same queue and type as " + handler + ".");
-    }
-    handlers.add(handler);
-  }
-
   private String resolve(String text) {
     String filled = context.getEnvironment().resolveRequiredPlaceholders(text);
     var expressions = context.getBeanFactory().getBeanExpressionResolver();
@@ -252,13 +281,16 @@ final class HandlerScanner {
     return type == null ? Object.class : ClassUtils.getUserClass(type);
   }
 
-  private static Map<Method, SpoolHandler> annotatedMethods(Class<?> owner) {
+  private static @Nullable SpoolHandler annotationOf(Method method) {
+    return AnnotatedElementUtils.findMergedAnnotation(method, SpoolHandler.class);
+  }
+
+  static Map<Method, SpoolHandler> annotatedMethods(Class<?> owner) {
     if (!AnnotationUtils.isCandidateClass(owner, SpoolHandler.class)
         || owner.getName().startsWith("org.springframework.")) {
       return Map.of();
     }
-    MethodIntrospector.MetadataLookup<SpoolHandler> lookup =
-        method -> AnnotatedElementUtils.findMergedAnnotation(method, SpoolHandler.class);
+    MethodIntrospector.MetadataLookup<SpoolHandler> lookup = HandlerScanner::annotationOf;
     try {
       return MethodIntrospector.selectMethods(owner, lookup);
     } catch (IllegalStateException | NoClassDefFoundError e) {

@@ -32,7 +32,7 @@ final class HealthConfigurations {
                   .filter(problem -> problem.code().equals("handlers_stuck"))
                   .ifPresent(problem -> details.put("worker:" + queue, problem.toString())));
       if (details.isEmpty()) {
-        return new Report(workers.isRunning() ? "UP" : "UNKNOWN", details);
+        return new Report(workers.workers().isEmpty() ? "UNKNOWN" : "UP", details);
       }
       return new Report("DOWN", details);
     }

@@ -129,9 +129,17 @@ public final class SpoolAutoConfiguration {
   }
 
   @Bean
+  static AppearingBeans spoolAppearingBeans(ConfigurableApplicationContext context) {
+    return new AppearingBeans(context.getBeanFactory());
+  }
+
+  @Bean
   WorkerLifecycle spoolWorkers(
-      ConfigurableApplicationContext context, SpoolClient client, SpoolProperties properties) {
-    return new WorkerLifecycle(context, client, properties.worker());
+      ConfigurableApplicationContext context,
+      SpoolClient client,
+      SpoolProperties properties,
+      AppearingBeans appearing) {
+    return new WorkerLifecycle(context, client, properties.worker(), appearing);
   }
 
   private static HttpClient httpClientOf(SslBundle bundle) {

@@ -28,6 +28,10 @@ import java.lang.annotation.Target;
  * <p>The application does not start if two handlers have the same queue and type. Nor does it start
  * if a handler method is static, is {@code @Async}, returns a future or a publisher, or cannot be
  * called through its bean's proxy.
+ *
+ * <p>The starter finds the handler of a lazy bean by the bean's declared type. If that type does
+ * not have the annotation, the handler begins to work when Spring creates the bean, and an invalid
+ * handler fails that creation.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -11,7 +11,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -42,12 +41,12 @@ class SpoolMeters implements SmartInitializingSingleton {
   @Override
   public void afterSingletonsInstantiated() {
     registries.ifUnique(registry -> {
-      workers.handlers().forEach((queue, handlers) -> bindWorker(registry, queue, handlers));
+      workers.listen(queue -> bindWorker(registry, queue));
       relays.ifAvailable(relay -> bindRelay(registry, relay));
     });
   }
 
-  private void bindWorker(MeterRegistry registry, String queue, List<FoundHandler<?>> handlers) {
+  private WorkerListener bindWorker(MeterRegistry registry, String queue) {
     Supplier<Optional<SpoolWorker>> worker =
         () -> Optional.ofNullable(workers.workers().get(queue));
     Gauge.builder("spool.worker.running", () -> worker.get().map(SpoolWorker::running).orElse(0))
@@ -56,20 +55,18 @@ class SpoolMeters implements SmartInitializingSingleton {
     Gauge.builder("spool.worker.slots", () -> worker.get().map(SpoolWorker::concurrency).orElse(0))
         .tag("queue", queue)
         .register(registry);
-    var typeTag = FoundHandler.typeTagOf(handlers);
-    workers.listen(
-        queue,
-        new WorkerListener() {
-          @Override
-          public void onEnd(Task<?> task, Outcome outcome, Duration duration) {
-            Timer.builder("spool.worker.attempts")
-                .tag("queue", queue)
-                .tag("type", typeTag.apply(task))
-                .tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
-                .register(registry)
-                .record(duration);
-          }
-        });
+    FoundHandlers handlers = workers.handlers();
+    return new WorkerListener() {
+      @Override
+      public void onEnd(Task<?> task, Outcome outcome, Duration duration) {
+        Timer.builder("spool.worker.attempts")
+            .tag("queue", queue)
+            .tag("type", handlers.typeTagOf(task))
+            .tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
+            .register(registry)
+            .record(duration);
+      }
+    };
   }
 
   /** In Prometheus, these have the names of the metrics of {@code spool relay}. */

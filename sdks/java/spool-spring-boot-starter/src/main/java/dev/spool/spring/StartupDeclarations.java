@@ -63,7 +63,7 @@ final class StartupDeclarations implements SmartInitializingSingleton {
   }
 
   private void checkScopes() {
-    if (!context.getBean(WorkerLifecycle.class).handlers().isEmpty()) {
+    if (!context.getBean(WorkerLifecycle.class).handlers().queues().isEmpty()) {
       requireScope("work", "dequeue", "spool.worker.enabled");
     }
     if (properties.outbox().enabled() && properties.outbox().relay().enabled()) {

@@ -7,43 +7,62 @@ import dev.spool.client.WorkerListener;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.Ordered;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Runs one worker for each queue that has handlers. */
-final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<ContextClosedEvent> {
+final class WorkerLifecycle
+    implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered {
   /** Workers start after the web server, and are awaited after its graceful shutdown. */
   static final int PHASE = DEFAULT_PHASE - 1536;
 
   private final ConfigurableApplicationContext context;
   private final SpoolClient client;
   private final SpoolProperties.Workers settings;
-  private final Supplier<Map<String, List<FoundHandler<?>>>> handlers;
+  private final Supplier<FoundHandlers> handlers;
   private final Map<String, WorkerListener> listeners = new ConcurrentHashMap<>();
   private final Map<String, SpoolWorker> workers = new ConcurrentSkipListMap<>();
   private final Map<String, CompletableFuture<?>> stops = new ConcurrentHashMap<>();
+  private volatile @Nullable Function<String, WorkerListener> newListener;
+  private volatile boolean isRunning;
+
+  /** From the start until the stop begins. */
+  private volatile boolean takesHandlers;
 
   WorkerLifecycle(
       ConfigurableApplicationContext context,
       SpoolClient client,
-      SpoolProperties.Workers settings) {
+      SpoolProperties.Workers settings,
+      AppearingBeans appearing) {
     this.context = context;
     this.client = client;
     this.settings = settings;
     handlers =
-        SingletonSupplier.of(() -> settings.enabled() ? HandlerScanner.scan(context) : Map.of());
+        SingletonSupplier.of(() -> settings.enabled() ? scan(appearing) : new FoundHandlers());
   }
 
-  /** By queue. Call it only when all singletons exist. */
-  Map<String, List<FoundHandler<?>>> handlers() {
+  private FoundHandlers scan(AppearingBeans appearing) {
+    var scanner = HandlerScanner.scan(context);
+    appearing.reportTo((name, bean) -> serve(scanner.addAppeared(name, bean)));
+    return scanner.found();
+  }
+
+  /** Call it only when all singletons exist. */
+  FoundHandlers handlers() {
     return handlers.get();
   }
 
@@ -51,24 +70,51 @@ final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<Conte
     return workers;
   }
 
-  void listen(String queue, WorkerListener listener) {
-    listeners.put(queue, listener);
+  /** The function is called once for each queue that gets a worker. */
+  void listen(Function<String, WorkerListener> newListener) {
+    this.newListener = newListener;
   }
 
   @Override
   public void start() {
-    // No task runs unless the settings of all queues are valid.
-    List<SpoolWorker.Builder> builders =
-        handlers().keySet().stream().flatMap(queue -> builderOf(queue).stream()).toList();
-    for (SpoolWorker.Builder builder : builders) {
-      SpoolWorker worker = builder.start();
-      workers.put(worker.queue(), worker);
+    FoundHandlers found = handlers();
+    if (settings.enabled()) {
+      // Created later, such a bean could depend on the very bean whose handler needs it.
+      Stream.of(Middleware.class, WorkerListener.class, SpoolWorkerCustomizer.class)
+          .forEach(context::getBeansOfType);
+    }
+    isRunning = true;
+    takesHandlers = true;
+    serve(found.queues());
+  }
+
+  /** Starts the workers of the queues, or gives the running ones their new handlers. */
+  private void serve(Set<String> queues) {
+    if (!takesHandlers) {
+      return;
+    }
+    // No task runs unless the settings of all queues are valid. A builder can wait for Spring's
+    // lock, so it is made outside this object's lock.
+    var builders = new TreeMap<String, SpoolWorker.Builder>();
+    queues.forEach(queue -> builderOf(queue).ifPresent(builder -> builders.put(queue, builder)));
+    builders.forEach(this::startOrExtend);
+  }
+
+  private synchronized void startOrExtend(String queue, SpoolWorker.Builder builder) {
+    if (!takesHandlers) {
+      return;
+    }
+    SpoolWorker running = workers.get(queue);
+    if (running == null) {
+      workers.put(queue, builder.start());
+    } else {
+      running.addHandlersOf(builder);
     }
   }
 
   /** Empty if the client is a mock, which has no workers. */
   private Optional<SpoolWorker.Builder> builderOf(String queue) {
-    List<FoundHandler<?>> methods = handlers().get(queue);
+    List<FoundHandler<?>> methods = handlers().of(queue);
     try {
       var builder = client.worker(queue);
       if (builder == null) {
@@ -80,13 +126,15 @@ final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<Conte
           .concurrency(settings.queueConcurrency().getOrDefault(queue, settings.concurrency()));
       Optional.ofNullable(settings.id()).ifPresent(builder::workerId);
       Optional.ofNullable(settings.keepaliveTimeout()).ifPresent(builder::keepaliveTimeout);
-      Optional.ofNullable(listeners.get(queue)).ifPresent(builder::listener);
+      Optional.ofNullable(newListener)
+          .map(create -> listeners.computeIfAbsent(queue, create))
+          .ifPresent(builder::listener);
       methods.forEach(method -> method.addTo(builder));
       if (wantsVirtualThreads()) {
         builder.threadFactory(virtualThreads(queue));
       }
       builder.middleware(
-          context.getBean(SpoolObservations.class).ofAttempts(FoundHandler.typeTagOf(methods)));
+          context.getBean(SpoolObservations.class).ofAttempts(handlers()::typeTagOf));
       context.getBeanProvider(Middleware.class).orderedStream().forEach(builder::middleware);
       context.getBeanProvider(WorkerListener.class).orderedStream().forEach(builder::listener);
       context
@@ -125,6 +173,12 @@ final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<Conte
     }
   }
 
+  /** An application's own listener of that event may close what new tasks would need. */
+  @Override
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE;
+  }
+
   /**
    * Blocks, because Spring would give up on a callback after its own timeout, and close the
    * DataSource.
@@ -135,9 +189,11 @@ final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<Conte
     stops.values().forEach(CompletableFuture::join);
     workers.clear();
     stops.clear();
+    isRunning = false;
   }
 
-  private void beginStop() {
+  private synchronized void beginStop() {
+    takesHandlers = false;
     workers.forEach((queue, worker) -> {
       if (!stops.containsKey(queue)) {
         stops.put(queue, worker.stopAsync(worker.stopTimeout()));
@@ -147,7 +203,7 @@ final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<Conte
 
   @Override
   public boolean isRunning() {
-    return !workers.isEmpty();
+    return isRunning;
   }
 
   @Override

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.spool.client.FakeSpool;
+import dev.spool.client.InvalidPayloadException;
 import dev.spool.client.NewTask;
 import dev.spool.client.SpoolClient;
+import dev.spool.client.SpoolWorker;
 import dev.spool.client.Task;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -22,8 +25,10 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -121,6 +126,35 @@ class SpoolHandlerTest {
           context.start();
           assertThat(run(context, "any", 1)).isEqualTo("others");
         });
+  }
+
+  @Test
+  void takesNoMoreTasksWhenAListenerOfTheApplicationClosesItsResources() {
+    var states = new ArrayList<SpoolWorker.State>();
+    application
+        .withBean(Signatures.class)
+        .withInitializer(context ->
+            context.addApplicationListener(
+                (ApplicationListener<ContextClosedEvent>)
+                    event ->
+                        states.add(
+                            context.getBean(WorkerLifecycle.class).workers().get("q").state())))
+        .run(context -> assertThat(context).hasNotFailed());
+    assertThat(states).containsExactly(SpoolWorker.State.STOPPED);
+  }
+
+  @Test
+  void refusesAPayloadThatLacksAPrimitiveWithTheMapperOfTheApplication() {
+    application
+        .withBean(Signatures.class)
+        .withPropertyValues("shop.type=named")
+        .run(context ->
+            assertThat(
+                    context
+                        .getBean(FakeSpool.class)
+                        .run("q", NewTask.of("named", Map.of("id", 7)))
+                        .error())
+                .containsInstanceOf(InvalidPayloadException.class));
   }
 
   @Test
