@@ -4,13 +4,15 @@ import re
 import time
 import uuid
 from collections.abc import Iterable, Iterator, Sequence
-from typing import NamedTuple
+from datetime import UTC, datetime, timedelta
+from typing import NamedTuple, cast
 
 from spool import Codec, NewTask, _checks, _json
 from spool._definition import checked_queue
 from spool._new_task import encode_task
 
 DEFAULT_TABLE = "spool_outbox"
+_EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _INSERT_ROWS = 1_000
 # With its escapes, a statement stays below the 16 MiB that MariaDB accepts by default.
 _INSERT_BYTES = 4 * 1024 * 1024
@@ -112,6 +114,12 @@ def make_row(queue: str, task: NewTask, codec: Codec) -> Row:
             "because only a thread keeps rows in order."
         )
     now_ms = time.time_ns() // 1_000_000
+    now = _EPOCH + timedelta(milliseconds=now_ms)
+    is_delayed = members.get("delayMs") or (task.scheduled_at or now) > now
+    if "ttlMs" in members and not is_delayed:
+        # Spool would count the time to live from the relay, however long the row has waited.
+        ttl = timedelta(milliseconds=cast(int, members.pop("ttlMs")))
+        members["expiresAt"] = _checks.time("expires_at", now + ttl)
     # The relay adds the window for which Spool remembers the row.
     identity = {"dedupKey" if task.dedup_key is None else "outboxKey": _generate_key(now_ms)}
     return Row(queue, task.thread_id, _json.write(members | identity), now_ms)

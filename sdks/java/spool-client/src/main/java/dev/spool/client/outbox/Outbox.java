@@ -5,6 +5,7 @@ import dev.spool.client.SpoolClient;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +90,8 @@ public final class Outbox {
 
   /**
    * Writes a task in the connection's transaction. Its dedup key, mode and window mean the same as
-   * in a direct enqueue. A task that replaces or debounces needs a thread id.
+   * in a direct enqueue. A task that replaces or debounces needs a thread id. The time to live of a
+   * task without a delay counts from this call.
    *
    * @throws IllegalArgumentException if the task is invalid
    * @throws IllegalStateException if the connection is in auto-commit mode
@@ -127,7 +129,19 @@ public final class Outbox {
    * @throws IllegalArgumentException if the task is invalid
    */
   public String toJson(String queue, NewTask task) {
-    String key = GeneratedKey.at(System.currentTimeMillis());
+    Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    return withIdentity(queue, withFixedExpiry(task, now), GeneratedKey.at(now.toEpochMilli()));
+  }
+
+  /** Spool would count a time to live from the relay, however long the row has waited. */
+  private static NewTask withFixedExpiry(NewTask task, Instant now) {
+    boolean isDelayed =
+        task.delay().filter(Duration::isPositive).isPresent()
+            || task.scheduledAt().filter(now::isBefore).isPresent();
+    return isDelayed ? task : task.ttl().map(now::plus).map(task::withExpiresAt).orElse(task);
+  }
+
+  private String withIdentity(String queue, NewTask task, String key) {
     if (task.dedupMode() != NewTask.DedupMode.KEEP) {
       checkReplacement(task);
     }

@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -65,6 +66,28 @@ class OutboxTest {
     assertThat(rowOf(task)).isEqualTo("{'dedupKey':'k'," + identity);
     assertThat(rowOf(task.withDedupWindow(Duration.ofSeconds(1))))
         .isEqualTo("{'dedupKey':'k','dedupWindowMs':1000," + identity);
+  }
+
+  @Test
+  void countsTheTtlOfAnUndelayedTaskFromTheWrite() {
+    var hour = Duration.ofHours(1);
+    var task = NewTask.of(1).withTtl(hour);
+
+    for (NewTask due :
+        List.of(
+            task,
+            task.withDedupKey("k"),
+            task.withDelay(Duration.ZERO),
+            task.withScheduledAt(Instant.EPOCH))) {
+      Instant before = Instant.now().minusMillis(1);
+      TaskText row = TaskText.parse(outbox.toJson("q", due)).orElseThrow();
+      assertThat(row.has("ttlMs")).isFalse();
+      assertThat(Instant.parse(row.string("expiresAt")).minus(hour))
+          .isBetween(before, Instant.now());
+    }
+    assertThat(List.of(task.withDelay(hour), task.withScheduledAt(Instant.now().plus(hour))))
+        .allSatisfy(delayed ->
+            assertThat(rowOf(delayed)).contains("'ttlMs':3600000").doesNotContain("expiresAt"));
   }
 
   @Test
