@@ -9,7 +9,6 @@ from .._json import Fields, present
 from .error_text import shorten, stack_of
 from .returned_failures import ResponseNotOkError
 
-_MAX_CAUSES = 20
 _MAX_REASON_UNITS = 500
 _TYPES: dict[type, str] = {
     InvalidPayloadError: "INVALID_PAYLOAD",
@@ -96,13 +95,18 @@ def _reason(message: str) -> str | None:
 
 def _deciding(raised: BaseException) -> BaseException:
     """Task groups and decorators wrap the exception with which a handler chose its retry."""
-    cause: object = raised
-    for _ in range(_MAX_CAUSES):
-        if isinstance(cause, NonRetryableError | RetryAfterError):
-            return cause
-        match getattr(cause, "exceptions", None):
-            case [first, *_]:
-                cause = first
-            case _:
-                cause = getattr(cause, "__cause__", None)
+    # A task group lists the error of its own block last, after those of the tasks that it cancels.
+    left: list[object] = [raised]
+    seen: set[int] = set()
+    while left:
+        error = left.pop()
+        if isinstance(error, NonRetryableError | RetryAfterError):
+            return error
+        if isinstance(error, BaseException) and id(error) not in seen:
+            seen.add(id(error))
+            members = getattr(error, "exceptions", None)
+            left += [
+                error.__cause__,
+                *reversed(members if isinstance(members, list | tuple) else ()),
+            ]
     return raised
