@@ -16,6 +16,7 @@ import pytest
 
 from spool import Backoff, Client, JsonCodec, NewTask, RetryAfterError, SpoolError, TaskFailedError
 from spool._new_task import encode_task
+from spool._queue_settings import encode_whole
 
 T = TypeVar("T")
 codec = JsonCodec()
@@ -194,3 +195,13 @@ def test_errors_can_cross_processes():
     ):
         copy = pickle.loads(pickle.dumps(error))
         assert (str(copy), vars(copy)) == ("No.", vars(error))
+
+
+@pytest.mark.parametrize("number", [math.nan, math.inf])
+def test_a_setting_is_never_nan_or_infinite(number):
+    with pytest.raises(ValueError, match="not a JSON value"):
+        encode_whole({"limits": {"maxInProgress": number}})
+    with pytest.raises(ValueError, match="factor"):
+        Backoff(1, factor=number)
+    with pytest.raises(ValueError, match="ttl"):
+        NewTask(1, ttl=number)

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import is_dataclass
 from functools import lru_cache
-from types import CellType, FunctionType
+from types import CellType, FunctionType, SimpleNamespace
 from typing import Annotated, TypeVar, get_args, get_origin, get_type_hints
 
 
@@ -46,6 +46,18 @@ def inherited_fields(kind: type) -> dict[str, object]:
                     found[name] = _bind(hint, base)
     own = inspect.get_annotations(kind) if found else {}
     return {name: hint for name, hint in found.items() if name not in own}
+
+
+def field_hint(kind: type, name: str) -> object:
+    """Resolves only this field of a dataclass, because the others need not exist at run time."""
+    if name in inherited_fields(kind):
+        return inherited_fields(kind)[name]
+    for owner in kind.__mro__:
+        if hint := inspect.get_annotations(owner, format=Format.FORWARDREF).get(name):
+            one = SimpleNamespace(__annotations__={name: hint})
+            names = getattr(inspect.getmodule(owner), "__dict__", {})
+            return get_type_hints(one, names, include_extras=True)[name]
+    return object
 
 
 def _bind(hint: object, owner: object) -> object:

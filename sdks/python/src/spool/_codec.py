@@ -65,6 +65,9 @@ class JsonCodec:
       str`.
     - The `metadata` of a plain dataclass's fields is ignored, so put pydantic's settings in
       `Annotated`.
+    - A dataclass's field with `init=False` has its stored value, whatever `__post_init__` sets. It
+      keeps the computed value only if the JSON lacks it. Pydantic does not write such a field if it
+      has no default, and its class has a serializer or is part of a model.
     - A validator without a serializer gets what the client has written. So it must leave an already
       converted value unchanged.
     - If a validator raises ValueError, the task dies. After another exception, such as TypeError,

@@ -58,7 +58,11 @@ class TaskDefinition(Generic[P]):
         return f"<definition of {self.type} in queue {self.queue}>"
 
     def task(self, payload: P, **options: Unpack[TaskOptions]) -> DefinedTask:
-        """Returns a task to enqueue. The options are those of `NewTask`."""
+        """Returns a task to enqueue. The options are those of `NewTask`.
+
+        With the default codec, the enqueue raises TypeError if a member of a union would arrive as
+        another of its classes.
+        """
         kind = get_origin(self.payload_type) or self.payload_type
         # An instance of a generic model need not have the class with the arguments.
         kind = getattr(kind, "__pydantic_generic_metadata__", {}).get("origin") or kind

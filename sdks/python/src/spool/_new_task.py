@@ -9,9 +9,10 @@ from typing import Literal
 
 from . import _checks, _traces
 from ._checks import DAY
-from ._codec import Codec, encode_checked
+from ._codec import Codec, JsonCodec, encode_checked
 from ._json import present
 from ._types import Duration, T
+from ._unions import require_same_classes
 
 
 @dataclass(frozen=True)
@@ -51,7 +52,8 @@ class NewTask:
         max_delay: A debounced task is due at the latest this long after its first enqueue,
             however often you repeat its key.
         expires_at: Spool starts no attempt at or after this time.
-        ttl: The task expires this long after it is first due.
+        ttl: The task expires this long after it is first due. In an outbox, a task without a
+            delay is due when you write it.
         priority: From 0 (most urgent) to 9. The default is 5.
         limit_key: The customer that the task belongs to. Different keys take turns, and tasks
             with the same key share the per-key limits of their queue.
@@ -105,10 +107,11 @@ class NewTask:
 
 def encode_task(task: NewTask, codec: Codec) -> dict[str, object]:
     declared = getattr(task, "payload_type", object)
-    return _options(_checks.instance("A task", task, NewTask)) | present(
-        traceparent=task.traceparent or _traces.current(),
-        payload=encode_checked(codec, "payload", task.payload, _checks.PAYLOAD_BYTES, declared),
-    )
+    options = _options(_checks.instance("A task", task, NewTask))
+    payload = encode_checked(codec, "payload", task.payload, _checks.PAYLOAD_BYTES, declared)
+    if declared is not object and type(codec) is JsonCodec:
+        require_same_classes(task.payload, payload.text, declared)
+    return options | present(traceparent=task.traceparent or _traces.current(), payload=payload)
 
 
 def _options(task: NewTask) -> dict[str, object]:

@@ -9,14 +9,14 @@ from collections.abc import Callable
 from datetime import date, datetime, time
 from decimal import Decimal
 from enum import Enum
-from functools import partial
+from functools import cache, partial
 from operator import itemgetter
 from typing import Any, NamedTuple, cast
 
 from pydantic_core import CoreSchema, SchemaValidator, ValidationError
 
 from . import _json
-from ._annotations import inherited_fields, name_of
+from ._annotations import field_hint, inherited_fields, name_of
 from ._core_schema import (
     Schema,
     child,
@@ -30,6 +30,7 @@ from ._core_schema import (
     with_children,
 )
 from ._json import with_floats
+from ._non_init_fields import with_non_init_fields
 from ._numbers import Position, with_decimals
 from ._writing import to_json
 
@@ -172,7 +173,9 @@ def _adapt(original: Schema, context: _Context) -> Schema:
     if kind in _RECORDS:
         _accept_written_names(schema)
     elif kind == "dataclass":
-        return _with_inherited(schema, inherited_fields(cast(type, schema["cls"])))
+        cls = cast(type, schema["cls"])
+        schema = _with_inherited(schema, inherited_fields(cls))
+        return with_non_init_fields(schema, partial(_field_without_schema, cls))
     elif kind == "tagged-union":
         tags = cast(dict[object, object], schema["choices"])
         tags |= {tag.value: each for tag, each in tags.items() if isinstance(tag, Enum)}
@@ -220,12 +223,20 @@ def _with_inherited(schema: Schema, hints: dict[str, object]) -> Schema:
     if schema["name"] not in hints:
         return schema
     hint, field = hints[str(schema["name"])], child(schema, "schema")
-
-    def validate(value: object) -> object:
-        return _validator(hint).validate_python([value])[0]
-
-    call = {"type": "function-plain", "function": {"type": "no-info", "function": validate}}
+    call = _on_demand(lambda: hint)
     return schema | {"schema": field | {"schema": call} if field["type"] == "default" else call}
+
+
+def _field_without_schema(kind: type, name: str) -> Schema:
+    """The annotation need not exist at run time, unless the JSON has a value for the field."""
+    return _on_demand(cache(partial(field_hint, kind, name)))
+
+
+def _on_demand(get_hint: Callable[[], object]) -> Schema:
+    def validate(value: object) -> object:
+        return _validator(get_hint()).validate_python([value])[0]
+
+    return {"type": "function-plain", "function": {"type": "no-info", "function": validate}}
 
 
 def _before(function: Callable[[object], object], schema: Schema) -> Schema:
