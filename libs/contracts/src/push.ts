@@ -50,7 +50,7 @@ const pushHeaders = z
 /** Delivers the tasks of a queue as HTTP requests. */
 export const queuePush = z.strictObject({
   url: outboundUrl.describe(
-    `The address to which Spool posts each task. Responses show credentials and the query as \`${hiddenValue}\`. Send the address back in that form to keep them. If you change the scheme, host or port, send the credentials, the query and the values of the headers again, because Spool never sends stored credentials to a different server.`,
+    `The address to which Spool posts each task. Responses show credentials, a token in the path and the query as \`${hiddenValue}\`. Send the address back in that form to keep them. If you change the scheme, host or port, send these parts and the values of the headers again, because Spool never sends stored credentials to a different server.`,
   ),
   timeoutMs: wholeNumber(limits.minPushTimeoutMs, limits.pushTimeoutMs)
     .default(30_000)

@@ -1,5 +1,6 @@
 /** Removes a request's secrets from its response, because redirects, error pages and debug output often echo them. */
 import { unescape } from 'node:querystring';
+import { tokensOfPath } from '@spool/contracts';
 import { hideInJson, hideInText, isJson } from './hide-secrets.js';
 
 /**
@@ -18,9 +19,7 @@ const basicCredentialsOf = (value: string): string[] => {
   return colon < 0 ? [] : [text, text.slice(0, colon), text.slice(colon + 1)];
 };
 
-/**
- * Collects the strings to hide in a response: the credentials and query of the request's URL, and its header values.
- */
+/** Collects the strings to hide in a response: the credentials, path tokens and query of the URL, and header values. */
 export const secretsOf = (url: URL, headers: Readonly<Record<string, string>>): string[] => {
   const [user, password] = [unescape(url.username), unescape(url.password)];
   const credentials = user + password === '' ? [] : [`${user}:${password}`, user, password];
@@ -31,6 +30,7 @@ export const secretsOf = (url: URL, headers: Readonly<Record<string, string>>): 
     ...credentials,
     ...credentials.slice(0, 1).map((text) => Buffer.from(text).toString('base64')),
     ...[query, ...pairs, ...pairs.map((pair) => pair.replace(/^.*?=/, ''))].map((text) => unescape(text)),
+    ...tokensOfPath(url.pathname).map((token) => unescape(token)),
     ...values,
     ...values.flatMap(basicCredentialsOf),
     // The token of `Bearer token`, and the values of cookies.

@@ -15,7 +15,7 @@ export interface Post {
   readonly timeoutMs: number;
 }
 
-/** An endpoint's secrets, in addition to the credentials and query in its URL. */
+/** An endpoint's secrets, in addition to those in its URL. */
 export interface EndpointSecrets {
   /** Headers that are sent with every request. */
   readonly headers?: Readonly<Record<string, string>>;

@@ -1,7 +1,7 @@
 /**
  * Reads the errors that workers report, in any language. Nothing here is a schema: the fields are in `listed-error.ts`.
  *
- * 1. `traces/url-passwords.ts` and `traces/shorten-stack.ts` prepare a trace for storage.
+ * 1. `traces/error-secrets.ts` and `traces/shorten-stack.ts` prepare a trace for storage.
  * 2. `traces/parse-trace.ts` splits a trace into its causes and their frames.
  * 3. `traces/root-cause.ts` picks the innermost cause, and the application's function that met it.
  * 4. `error-headline.ts` guesses the status and the reason, from a body or a sentence (`headlines/`).
@@ -15,4 +15,5 @@ export * from './traces/parse-trace.js';
 export * from './traces/root-cause.js';
 export * from './traces/shorten-stack.js';
 export * from './traces/error-secrets.js';
+export { maskPath, tokensOfPath } from './traces/path-tokens.js';
 export type { TracedError, TraceFrame } from './traces/trace.js';

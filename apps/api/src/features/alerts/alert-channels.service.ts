@@ -140,7 +140,11 @@ export class AlertChannelsService {
     const { keyring } = this;
     const secret = newSigningSecret();
     if (stored === null) await requireRoom(sql);
-    if (stored === null && hasSecretUrl(channel)) keyring.requireSetting('/url');
+    // Replacing a secret that has leaked must not wait for a restart with a key.
+    const replacesSecret =
+      stored !== null &&
+      hasSecretUrl({ settings: stored.settings, url: ifReadable(() => urlOf(keyring, stored)) ?? '' });
+    if (hasSecretUrl(channel) && !replacesSecret) keyring.requireSetting('/url');
     storeChannel(sql, keyring, { ...channel, secret });
     // Replace a signing secret that cannot be decrypted, unless the channel was and still is a webhook. A webhook's
     // receiver verifies messages with that secret, so only an explicit rotation may replace it.

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import {
   type ConfigurationCheck,
   hiddenValue,
+  maskPath,
   type QueueConfiguration,
   type QueuePush,
   type QueuePushRequest,
@@ -47,8 +48,19 @@ const hiddenQuery = `?${hiddenValue}`;
 const shownUrlOf = (text: string): string => {
   const url = new URL(text);
   if (url.username !== '' || url.password !== '') Object.assign(url, { username: hiddenValue, password: '' });
+  url.pathname = maskPath(url.pathname, hiddenValue);
   if (url.search !== '') url.search = hiddenQuery;
   return url.href;
+};
+
+/** The parts of a URL that stand for a stored secret. */
+const hiddenPartsOf = (text: string): ('credentials' | 'path' | 'query')[] => {
+  const { username, pathname, search } = new URL(text);
+  return [
+    ...(username === hiddenValue ? (['credentials'] as const) : []),
+    ...(pathname.includes(hiddenValue) ? (['path'] as const) : []),
+    ...(search === hiddenQuery ? (['query'] as const) : []),
+  ];
 };
 
 const giveAgain = (path: string, stored: PushAddress | null): RequestIssue => ({
@@ -71,11 +83,19 @@ const addressOf = (given: QueuePush, stored: PushAddress | null): PushAddress =>
   const storedUrl = stored === null ? null : new URL(stored.url);
   const keptUrl = storedUrl?.origin === url.origin ? storedUrl : null;
   const issues: RequestIssue[] = [];
-  const hidesCredentials = url.username === hiddenValue;
-  const hidesQuery = url.search === hiddenQuery;
-  if (keptUrl === null && (hidesCredentials || hidesQuery)) issues.push(giveAgain('/push/url', stored));
-  if (hidesCredentials) Object.assign(url, { username: keptUrl?.username, password: keptUrl?.password });
-  if (hidesQuery) url.search = keptUrl?.search ?? '';
+  const hidden = hiddenPartsOf(url.href);
+  if (keptUrl === null && hidden.length > 0) issues.push(giveAgain('/push/url', stored));
+  if (hidden.includes('credentials'))
+    Object.assign(url, { username: keptUrl?.username, password: keptUrl?.password });
+  if (hidden.includes('query')) url.search = keptUrl?.search ?? '';
+  if (hidden.includes('path') && keptUrl !== null) {
+    if (url.pathname === maskPath(keptUrl.pathname, hiddenValue)) url.pathname = keptUrl.pathname;
+    else
+      issues.push({
+        path: '/push/url',
+        message: `To change the path, write its token in place of "${hiddenValue}".`,
+      });
+  }
   const storedValues = new Map(
     Object.entries(stored?.headers ?? {}).map(([name, value]) => [name.toLowerCase(), value]),
   );
@@ -124,6 +144,21 @@ const givenPartsOf = ({ url, headers = {}, secret }: QueuePushRequest): string[]
 ];
 
 /**
+ * Returns the paths of the fields in which a request gives a secret that replaces no stored one. A queue that pushes
+ * always has a signing secret.
+ */
+const firstSecretsOf = (given: QueuePushRequest, present: QueuePush | null): string[] => {
+  if (present === null) return givenPartsOf(given);
+  const ofUrl = hiddenPartsOf(shownUrlOf(present.url));
+  const replaced = [
+    ...(hiddenPartsOf(shownUrlOf(given.url)).every((part) => ofUrl.includes(part)) ? ['/push/url'] : []),
+    ...Object.keys(present.headers ?? {}).map((name) => `/push/headers/${name.toLowerCase()}`),
+    '/push/secret',
+  ];
+  return givenPartsOf(given).filter((path) => !replaced.includes(path.toLowerCase()));
+};
+
+/**
  * Returns the signing secrets to store, generating a secret if none is given or stored. Throws `validation_failed` if
  * the request asks to keep a secret that does not exist.
  */
@@ -134,16 +169,13 @@ const signingSecretsOf = (given: string | undefined, stored: PushTarget | null):
 };
 
 /** Returns the paths of the fields for which a request relies on a stored secret. */
-const keptPartsOf = ({ url, headers, secret }: QueuePushRequest, shown: QueuePush): string[] => {
-  const { username, search } = new URL(url);
-  return [
-    ...(username === hiddenValue || search === hiddenQuery ? ['/push/url'] : []),
-    ...Object.entries(headers ?? shown.headers ?? {})
-      .filter(([, value]) => !isGiven(value))
-      .map(([name]) => `/push/headers/${name}`),
-    ...(isGiven(secret) ? [] : ['/push/secret']),
-  ];
-};
+const keptPartsOf = ({ url, headers, secret }: QueuePushRequest, shown: QueuePush): string[] => [
+  ...(hiddenPartsOf(url).length > 0 ? ['/push/url'] : []),
+  ...Object.entries(headers ?? shown.headers ?? {})
+    .filter(([, value]) => !isGiven(value))
+    .map(([name]) => `/push/headers/${name}`),
+  ...(isGiven(secret) ? [] : ['/push/secret']),
+];
 
 /**
  * Reads the stored push secrets. If they cannot be decrypted, the request must replace all of them, or this throws
@@ -200,9 +232,9 @@ const planPush = async (
   requireEveryQueue();
   const before = await readStored(sql, keyring, current, given.push);
   const address = addressOf(settings, before);
-  // A queue that pushes already must be able to replace a secret that has leaked.
-  const [newSecret] = present === null ? givenPartsOf(given.push) : [];
-  if (newSecret !== undefined) keyring.requireSetting(newSecret);
+  // Replacing a secret that has leaked must not wait for a restart with a key.
+  const [firstSecret] = firstSecretsOf(given.push, present);
+  if (firstSecret !== undefined) keyring.requireSetting(firstSecret);
   return {
     shown: { ...settings, url: shownUrlOf(address.url), headers: hiddenHeadersOf(address.headers) },
     before,

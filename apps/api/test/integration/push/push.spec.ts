@@ -197,6 +197,22 @@ describe('The secrets of a push', () => {
     expect(await sent()).toEqual(['/tasks', '', undefined, undefined]);
   });
 
+  it('include a token in the path, which is hidden in reads and responses, and kept if sent back', async () => {
+    const token = 'madeUp7Kq2Lm9Xw4Rt6Yb1Zc';
+    const { queue, url, deliveries } = await makePush(({ response }) => response.end(`"I am ${token}"`));
+    const { body } = await patch(queue, { push: { url: `${url}/${token}/in` } });
+    expect(body.push.url).toBe(`${url}/${hiddenValue}/in`);
+    await here.putQueue(queue, { push: { ...body.push, headers: { Key: 'added' } } });
+    expect((await patch(queue, { push: { url: `${url}/${hiddenValue}/out` } })).body.errors).toEqual([
+      { path: '/push/url', message: expect.stringContaining('write its token') },
+    ]);
+    const { id } = await here.enqueue(queue);
+    await untilState(id, 'COMPLETED');
+    expect(deliveries.map(({ path }) => path)).toEqual([`/tasks/${token}/in`]);
+    for (const address of [`/v1/tasks/${id}`, `/v1/audit?target=queue:${queue}`])
+      expect(JSON.stringify((await spool.call('GET', address)).body)).not.toContain(token);
+  });
+
   it('never go to another origin', async () => {
     const [{ queue, sent }, other] = [await withSecrets(), await makePush()];
     const { status, body } = await patch(queue, { push: { url: `${other.url}?${hiddenValue}` } });

@@ -1,6 +1,7 @@
 import {
   hiddenValue,
   isObject,
+  maskPath,
   type Queue,
   queueConfiguration,
   type QueueConfiguration,
@@ -38,6 +39,7 @@ const withoutSecrets = (
   url.hash = '';
   if (url.username !== '' || url.password !== '')
     Object.assign(url, { username: shown(url.username), password: '' });
+  url.pathname = maskPath(url.pathname, givenValue);
   if (url.search !== '') url.search = shown(url.search.slice(1));
   const headers = Object.entries(push.headers ?? present?.headers ?? {});
   return {

@@ -1,6 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { stackWithoutSecrets, textWithoutSecrets } from './error-secrets.js';
 
+const token = 'madeUp7Kq2Lm9Xw4Rt6Yb1Zc';
+
 describe('The text of an error', () => {
   it.each([
     ['401 for url: https://h/x?key=S3&ids%5B%5D=1', '401 for url: https://h/x?key=***&ids%5B%5D=***'],
@@ -44,6 +46,24 @@ describe('The text of an error', () => {
   });
 
   it.each([
+    '404 for url: https://hooks.chat.example/services/T01/B04/***',
+    'Post "https://app:***@h:8443/api/webhooks/1120/***?wait=***": EOF',
+    "HTTPSConnectionPool(host='h', port=443): Max retries exceeded with url: /bot1234:***/send (Caused by X)",
+    "url='/hooks/***/***.json'",
+    'Cannot POST /hooks/***',
+    'wss://h/v3/***.',
+    String.raw`{"u":"failed:\nHTTP:\/\/h\/a\/***\n"}`,
+  ])('loses the tokens of a path, and becomes %j', (masked) => {
+    for (const secret of [token, 'made-Up_7Kq2-Lm9X_w4Rt', 'madeUp7Kq2%2BLm9Xw4+Rt6'])
+      expect(textWithoutSecrets(masked.replaceAll('***', secret))).toBe(masked);
+  });
+
+  it.each([
+    'https://h/orders/550e8400-e29b-41d4-a716-446655440000/01ARZ3NDEKTSV4RRFFQ69G5FAV',
+    `https://h/v2/DescribeReservedInstances/${token.slice(0, 19)}`,
+    `https://h/x failed in request ${token}`,
+    `    at run (file:///app/${token}/a.mjs:10:5)`,
+    `ENOENT: open '/tmp/${token}'`,
     'To send without TLS, add ?tls=off to the address.',
     'Is x = 1? Then a & b = 2.',
     'UPDATE t SET a=?, b=? WHERE id=?',

@@ -1,5 +1,6 @@
 /** Masks what libraries add to their errors without being asked: credentials in URLs, and the values of SQL statements. */
 import { parseTrace } from './parse-trace.js';
+import { maskPathTokens } from './path-tokens.js';
 import { maskUrlPasswords } from './url-passwords.js';
 
 /**
@@ -29,11 +30,13 @@ const ofPostgres = new RegExp(
 );
 
 /**
- * Replaces with `***` the passwords and query values of URLs, and the values that SQLAlchemy, Drizzle and PostgreSQL
- * append to a failed statement. A value that a library writes into its own sentence stays.
+ * Replaces with `***` the passwords, path tokens and query values of URLs, and the values that SQLAlchemy, Drizzle and
+ * PostgreSQL append to a failed statement. A value that a library writes into its own sentence stays.
  */
 export const textWithoutSecrets = (text: string): string =>
-  maskUrlPasswords(text.includes('Failed query: ') ? text.replaceAll(ofDrizzle, '$1***') : text)
+  maskPathTokens(
+    maskUrlPasswords(text.includes('Failed query: ') ? text.replaceAll(ofDrizzle, '$1***') : text),
+  )
     .replaceAll(ofSqlAlchemy, '[parameters: ***]')
     .replaceAll(ofPostgres, '$1***).')
     .replaceAll(queryParameter, maskParameter);

@@ -1,0 +1,27 @@
+/** The URL of a webhook or a bot has its secret in the path. */
+
+/** The characters of base64, in its plain form and in that for URLs. */
+const longRun = /(?:[\w+-]|%2[BFbf]){20,}/g;
+
+/** Numbers, UUIDs, hashes and most names lack one of the three. */
+const isToken = (run: string): boolean => /\d/.test(run) && /[a-z]/.test(run) && /[A-Z]/.test(run);
+
+/** The tokens in the path of a URL: each run of 20 or more characters that has digits and both cases of letters. */
+export const tokensOfPath = (path: string): string[] => (path.match(longRun) ?? []).filter(isToken);
+
+/** Replaces each token in the path of a URL with `mask`. */
+export const maskPath = (path: string, mask: string): string =>
+  path.replaceAll(longRun, (run) => (isToken(run) ? mask : run));
+
+const origin = String.raw`(?:http|ws)s?:\\?/\\?/[^\s/\\?#"]*`;
+/** Python's urllib3 writes `url: /path`, and many libraries write `POST /path`. */
+const beforeRelativeUrl = String.raw`ur[il]\\?["']?[:=] ?\\?["']?|\b(?:GET|HEAD|POST|PUT|PATCH|DELETE) `;
+/** PHP escapes slashes in JSON. Chinese and Japanese texts have no blank after a URL. */
+const urlPath = new RegExp(
+  String.raw`(${origin}|${beforeRelativeUrl})((?:\\?/[^\s/\\?#"'<>\x60\u3000-\u303f\uff00-\uffef]*)+)`,
+  'gi',
+);
+
+/** Replaces with `***` the tokens in the path of each HTTP URL of a text. The paths of files stay. */
+export const maskPathTokens = (text: string): string =>
+  text.replaceAll(urlPath, (_whole, start: string, path: string) => start + maskPath(path, '***'));
