@@ -64,6 +64,33 @@ const noWorkers = problem('no-workers', { severity: 'critical' });
 const during = (second: number, from: number, to: number, ...problems: HealthProblem[]) =>
   second >= from && second < to ? problems : [];
 
+describe('A task that dies while a channel hears nothing', () => {
+  const silences = [{ queue: '*', kind: null }];
+  const withDeath = (quiet: Partial<Moment>, restartedS = Infinity) =>
+    play(900, (second) => ({
+      problems: during(second, 10, restartedS, dead),
+      lastDeathS: 10,
+      ...(second < 430 && quiet),
+    }));
+
+  it.each([{ silences }, { isSending: true }])('is announced seven minutes later, after %j', (quiet) => {
+    expect(withDeath(quiet)).toEqual(['430 +dead-tasks', '465 -dead-tasks']);
+  });
+
+  it('is not announced if somebody has restarted it meanwhile', () => {
+    expect(withDeath({ silences }, 400)).toEqual([]);
+  });
+
+  it('is not announced again after a later silence', () => {
+    const at = (second: number) => ({
+      problems: [dead],
+      lastDeathS: 0,
+      ...(second > 400 && second < 600 && { silences }),
+    });
+    expect(play(900, at)).toEqual(['0 +dead-tasks', '330 -dead-tasks']);
+  });
+});
+
 describe('Tasks that die', () => {
   const outage = (second: number): Moment => ({
     problems: [

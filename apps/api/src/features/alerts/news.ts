@@ -39,6 +39,8 @@ interface AnnouncedAlert extends AlertIdentity {
 export interface ChannelState {
   readonly lastMessageAtMs: number | null;
   readonly alerts: readonly AnnouncedAlert[];
+  /** The keys of the alerts that have begun but wait, for the end of a silence or for an earlier message. */
+  readonly postponed?: readonly string[];
 }
 
 export const emptyChannelState: ChannelState = { lastMessageAtMs: null, alerts: [] };
@@ -77,10 +79,11 @@ const isSilenced = (alert: Alert, { silences }: Situation): boolean =>
   );
 
 const isWanted = (alert: Alert, situation: Situation): boolean =>
-  alert.isActive &&
-  rankOf(alert.severity) <= rankOf(situation.settings.minSeverity) &&
-  isCovered(alert, situation) &&
-  !isSilenced(alert, situation);
+  rankOf(alert.severity) <= rankOf(situation.settings.minSeverity) && isCovered(alert, situation);
+
+/** A postponed alert stays due as long as it has problems. Dead tasks remain long after the last of them has died. */
+const isDue = (alert: Alert, postponed: ReadonlySet<string>): boolean =>
+  alert.isActive || (postponed.has(keyOf(alert)) && alert.isLingering !== true && alert.problems.length > 0);
 
 /**
  * Whether this release knows a kind of alert. Unknown kinds were stored by a newer release, and only replicas of that
@@ -124,15 +127,22 @@ export const newsFor = (
   const { nowMs, alerts, isSending, pace } = situation;
   const current = indexBy(alerts, keyOf);
   const known = indexBy(observe(state, current, situation), keyOf);
-  const beginning = alerts
-    .filter((alert) => known.get(keyOf(alert))?.endedAtMs !== null && isWanted(alert, situation))
-    .slice(0, maxAlerts);
+  const isUnannounced = (key: string): boolean => known.get(key)?.endedAtMs !== null;
+  const postponed = new Set(state.postponed);
+  const due = alerts.filter(
+    (alert) => isUnannounced(keyOf(alert)) && isDue(alert, postponed) && isWanted(alert, situation),
+  );
+  const beginning = due.filter((alert) => !isSilenced(alert, situation)).slice(0, maxAlerts);
+  const stateAfter = (lastMessageAtMs: number | null): ChannelState => {
+    const left = due.map(keyOf).filter(isUnannounced).toSorted();
+    return { lastMessageAtMs, alerts: [...known.values()], ...(left.length > 0 && { postponed: left }) };
+  };
   const ending = [...known.values()]
     .filter((alert) => isOver(alert, situation))
     .slice(0, maxAlerts - beginning.length);
   const mustWait = isSending || nowMs - (state.lastMessageAtMs ?? -Infinity) < pace.gapMs;
   if (mustWait || beginning.length + ending.length === 0)
-    return { state: { ...state, alerts: [...known.values()] }, news: null };
+    return { state: stateAfter(state.lastMessageAtMs), news: null };
 
   const began = beginning.map(({ kind, queue, severity, problems }) => {
     const item = { kind, queue, severity, beganAtMs: nowMs };
@@ -145,5 +155,5 @@ export const newsFor = (
     known.set(keyOf(alert), { ...alert, endedAtMs: nowMs });
     return { kind, queue, severity, beganAtMs, problems: current.get(keyOf(alert))?.problems ?? [] };
   });
-  return { state: { lastMessageAtMs: nowMs, alerts: [...known.values()] }, news: { began, ended } };
+  return { state: stateAfter(nowMs), news: { began, ended } };
 };

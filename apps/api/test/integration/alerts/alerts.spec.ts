@@ -185,6 +185,8 @@ describe('A webhook', () => {
     await makeDead(here, queue, repeat(1));
     await runOnThree();
     expect(deliveries).toEqual([]);
+    await byHand(spool, 'UPDATE dead_tasks SET died_at = died_at - INTERVAL 7 MINUTE');
+    await runOnThree();
     await byHand(spool, 'UPDATE alert_silences SET ends_at = NOW(3)');
     await runOnThree();
     expect([deliveries.length, await client().alerts.listSilences()]).toEqual([1, { items: [] }]);
