@@ -226,11 +226,11 @@ describe('nginx', () => {
     ['PUT', 1],
     ['DELETE', 1],
     ['POST', 1],
-  ])('sends a %s %i times if the replicas drop it', async (method, times) => {
+  ])('sends a %s %i times if the replicas drop it, and logs no query', async (method, times) => {
     let received = 0;
     const servers = [0, 1, 2].map(() =>
       createServer((request, response) => {
-        if (request.url !== '/dropped') return void response.end();
+        if (request.url !== '/dropped?q=s3cret') return void response.end();
         received += 1;
         request.socket.destroy();
       }).listen(0, '127.0.0.1'),
@@ -239,8 +239,11 @@ describe('nginx', () => {
     const replicas = servers.map((server) => `http://127.0.0.1:${server.address().port}`);
     const nginx = await startNginx({ port: await findFreePort(), locationOf: atRoot.locationOf, replicas });
     try {
-      const { statusCode } = await nginx.send({ method, path: '/dropped' });
+      const headers = { referer: 'https://spool.example/?q=s3cret' };
+      const { statusCode } = await nginx.send({ method, path: '/dropped?q=s3cret', headers });
       expect([statusCode, received]).toEqual([502, times]);
+      await until('the log', async () => (await nginx.readLogs()).includes(`${method} 502 replicas=`));
+      expect(await nginx.readLogs()).not.toContain('s3cret');
     } finally {
       await nginx.close();
       for (const server of servers) server.close();

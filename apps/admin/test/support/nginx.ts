@@ -21,6 +21,8 @@ interface NginxOptions {
 export interface Nginx {
   /** Sends a request over TLS, and verifies the certificate. Resolves when the headers have arrived. */
   send(options: RequestOptions, body?: string): Promise<IncomingMessage>;
+  /** The error log and the access log so far. */
+  readLogs(): Promise<string>;
   close(): Promise<void>;
 }
 
@@ -37,6 +39,7 @@ const configurationOf = async ({ port, replicas, locationOf }: NginxOptions): Pr
     ['http {', `http { ${temporaryPaths}`],
     ['listen 443', `listen 127.0.0.1:${port}`],
     ['/etc/nginx/', ''],
+    ['/var/log/nginx/', ''],
     ...replicas.map((url, index) => [`spool-${index + 1}:3000`, new URL(url).host] as const),
     [location, locationOf(location)],
   ];
@@ -78,6 +81,7 @@ export const startNginx = async (options: NginxOptions): Promise<Nginx> => {
   });
   return {
     send,
+    readLogs: async () => output + (await readFile(path.join(folder, 'access.log'), 'utf8')),
     close: async () => {
       child.kill('SIGKILL');
       await ended;
