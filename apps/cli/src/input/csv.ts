@@ -13,7 +13,7 @@ export interface CsvRow {
 /** Why the rest of a file cannot be read, from the row that begins at `line`. */
 export interface CsvIssue {
   readonly line: number;
-  readonly issue: 'open quote' | 'too long';
+  readonly issue: 'open quote' | 'stray quote' | 'too long';
 }
 
 export interface CsvFormat {
@@ -52,12 +52,16 @@ export const completeRowsOf = (start: string, format: CsvFormat): CsvRow[] => {
 
 type Parsed = { readonly record: string[]; readonly raw: string } | CsvError;
 
-/** Tests the text of a row, because a parsed cell does not show whether its spaces stood inside its quotes. */
-const paddingTestOf = ({ delimiter, isSpaced }: CsvFormat): ((raw: string) => boolean) => {
+/** Tests the text of a row, because a parsed cell does not show where its quotes stood. */
+const quoteTestOf = ({ delimiter, isSpaced }: CsvFormat) => {
   const [start, end] = [`(?<=^|[${delimiter}])`, `(?=$|[${delimiter}\\r\\n])`];
   const wellQuoted = new RegExp(`${start}${isSpaced ? ' *' : ''}(?:"[^"]*")+${end}`, 'g');
   const padded = new RegExp(`${start}(?: +"|(?:"[^"]*")+ +${end})`);
-  return (raw) => padded.test(raw.replace(wellQuoted, ''));
+  return (raw: string) => {
+    const rest = raw.replace(wellQuoted, '');
+    // A line break that is left lies between a stray quote and a later one, such as that of `27" screen`.
+    return { hasPaddedQuotes: padded.test(rest), hasJoinedLines: lineEnd.test(rest.trim()) };
+  };
 };
 
 /** Reads rows as their text arrives. `firstLine` must begin in the first text. Stop at the first issue. */
@@ -70,11 +74,15 @@ export async function* readRows(
   // As an error of the stream, it would discard the rows before it.
   parser.on('skip', (error: CsvError) => parser.push(error));
   const lines = new Lines(firstLine);
-  const isPadded = paddingTestOf(format);
-  const rowOf = (parsed: Parsed): CsvRow | CsvIssue =>
-    parsed instanceof CsvError
-      ? { line: lines.next, issue: parsed.code === 'CSV_MAX_RECORD_SIZE' ? 'too long' : 'open quote' }
-      : { ...lines.rowOf(parsed.record), hasPaddedQuotes: isPadded(parsed.raw) };
+  const testQuotes = quoteTestOf(format);
+  const rowOf = (parsed: Parsed): CsvRow | CsvIssue => {
+    if (parsed instanceof CsvError)
+      return { line: lines.next, issue: parsed.code === 'CSV_MAX_RECORD_SIZE' ? 'too long' : 'open quote' };
+    const { hasPaddedQuotes, hasJoinedLines } = testQuotes(parsed.raw);
+    return hasJoinedLines
+      ? { line: lines.next, issue: 'stray quote' }
+      : { hasPaddedQuotes, ...lines.rowOf(parsed.record) };
+  };
   // The parser builds an error for each row that is not as wide as its first one, so a title would slow it tenfold.
   let title: RegExp | null = new RegExp(`^(?:[^\\r\\n]*(?:${lineEnd.source})){${firstLine - 1}}`);
   // A pipeline would read ahead, and a silent pipe would then delay the end of the command.

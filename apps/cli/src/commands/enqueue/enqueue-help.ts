@@ -59,15 +59,17 @@ CSV with --rows:
   a task, and every cell becomes a string, even if it looks like a number.
   In all CSV files, cells can be separated by commas, semicolons, tabs or |.
   Put no spaces outside the quotes of a cell. Spaces before a cell are allowed
-  with --tasks, and with --rows if the header has them too.
+  with --tasks, and with --rows if the header has them too. A quoted cell of
+  several lines must end with its quote.
 
-  The command cannot tell a header from data, unless --thread-from names a
-  column. The header may then stand below a title that has fewer cells.
+  The command refuses a header of only numbers, dates, UUIDs, URLs or e-mail
+  addresses, unless --thread-from names one of its columns. With that option,
+  the header may also stand below a title that has fewer cells.
 
   A last row of totals is an invalid line. Such a row has the sum of the numbers
-  above it, and either has the label Total or Sum, or leaves a column empty that
-  most rows fill. A first row of units, such as $ or kg above columns of
-  numbers, is invalid too. If such a row is a task, move it to another place.
+  above it. A row is always data if its first cell is filled, and is no label
+  such as Total. A first row of units, such as $ or kg above columns of numbers,
+  is invalid too. If such a row is a task, move it to another place.
 
 CSV with --tasks:
   Each column is a field of the task, such as payload, threadId (or thread),

@@ -74,6 +74,9 @@ describe('The rows of CSV as payloads', () => {
     ['name;city;sum\nAnn;Ulm;1.200,10 €\nBob;Hof;-0,10 €\nSumme;;1.200,00 €\n;;\n', '4: .*totals'],
     ['name,sum\nAnn,"$1,200.10"\nBob,$5\n,"$1,205.10"', '4: .*totals'],
     ['name,sum\nAnn,10\nBob,25\nTotal,35\n', '4: .*totals'],
+    ['id,name,sum\n1,Ann,10\n2,Bob,25\n,Total,35\n', '4: .*totals'],
+    ['id,name,unit,sum\n1,Ann,EUR,10\n2,Bob,EUR,25\n,,EUR,35\n', '4: .*totals'],
+    ['note,name,sum\n,Ann,10\n,Bob,25\n,Total général,35\n', '4: .*totals'],
     ['name,sum\nAnn,4\nBob,5\n,9\nname,sum\nCid,1\n', '4: .*totals'],
     ['id,name,city,sum,note\n,,,$,\n1,Ann,Ulm,12.50,a\n', '2: .*units'],
     ['area,weight\nm2,[kg]\n1,2\n3,\n', '2: .*units'],
@@ -87,6 +90,9 @@ describe('The rows of CSV as payloads', () => {
     'id,name,note\n1,Ann,a\n2,Bob,b\n3,Cid,\n',
     'name,count,note\nAnn,4,a\nBob,5,b\nCid,9,\nDan,1,c\n',
     'name,count,note\nAnn,0,a\nBob,0,b\nCid,0,\n',
+    'name,count,note\nAnn,1,a\nBob,1,b\nCid,2,\n',
+    'name,count,kind\nAnn,1,a\nBob,1,b\nSummer,2,total\n',
+    'note,name,count\na,Ann,1\nb,Bob,1\n,Cid,2\n',
     'name,sum\nAnn,n/a\nBob,5\n',
     'name,sum\nAnn,\n',
     'code\nabc\n123\n',
@@ -99,7 +105,33 @@ describe('The rows of CSV as payloads', () => {
     await expect(read('7,ann\n8,customer\n9,cid\n', 'customer')).rejects.toThrow('The columns are: 7, ann.');
   });
 
+  it.each(['\n', '\r\n', '\r'])('are not joined by a stray quote, with the line end %j', async (end) => {
+    const lines = (...rows: string[]) => ['id,name', ...rows, ''].join(end);
+    await expect(read(lines('1,a', '2,"Big screen', '3,b', '4,27" screen', '5,c'))).rejects.toMatchObject({
+      number: 3,
+      message: expect.stringContaining('runs over several lines'),
+    });
+    const rows = await read(lines('1,"Big" Joe', `2,"a${end}27"" b"`, `"3${end}",27" screen`));
+    expect(rows.map(({ payload }) => payload.name)).toEqual(['"Big" Joe', `a${end}27" b`, '27" screen']);
+  });
+
+  it.each([
+    '1041',
+    '7;7;-1.200,50 €;;1.2E+15',
+    '2027-01-08T10:00:00Z,08.01.2027,1/8/27 9:30 AM,8-Jan-27,"January 8, 2027"',
+    'ann@shop.example,+49 30 1234-5',
+    'https://shop.example/a?b=c',
+    '550e8400-e29b-41d4-a716-446655440000',
+  ])('are refused without a header, if they begin with %s', async (row) => {
+    await expect(read(`${row}\n${row}\n`)).rejects.toThrow('seems to have no header');
+  });
+
+  it('may have a header of numbers if --thread-from names one', async () => {
+    expect(await read('1,2\na,b\n', '1')).toEqual([{ threadId: 'a', payload: { 1: 'a', 2: 'b' } }]);
+  });
+
   it('are refused with a wrong header, or as JSON', async () => {
+    await expect(read('```csv\na\n1\n```')).rejects.toThrow('code fence');
     await expect(read('a,a\n1,2')).rejects.toThrow('appears twice');
     await expect(read('a,b\n1,2', 'c')).rejects.toThrow('The columns are: a, b.');
     await expect(read('{"a":1,"b":2}')).rejects.toThrow('leave --rows out');

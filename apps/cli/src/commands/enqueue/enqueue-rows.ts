@@ -1,5 +1,6 @@
 import { delimiters, type CsvRow } from '../../input/csv.js';
 import { InputError, oneLineAdvice, type InputItem } from './enqueue-input.js';
+import { isNumber } from './enqueue-summary-rows.js';
 import {
   findRoundingIssue,
   firstRowsOf,
@@ -58,7 +59,32 @@ const namesOf = ({ line, cells }: CsvRow): string[] => {
   return names;
 };
 
+const month = String.raw`(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6}`;
+/** Besides numbers: dates and phone numbers, dates with the name of a month, UUIDs, URLs and e-mail addresses. */
+const valueForms = [
+  /^[+(]?\d[\d\s()+,./:TZ-]*(?:[AP]M|UTC)?$/,
+  /^\d(?:[.,]\d+)?e[+-]?\d+$/i,
+  new RegExp(String.raw`^(?:\d\d?[ .-]+${month}[ ,.-]+|${month}\.? \d\d?,? )\d[\d :]+(?:[AP]M)?$`, 'i'),
+  /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i,
+  /^(?:[a-z][a-z\d+]*:\/\/|www\.)\S+$/i,
+  /^[^\s@]+@[^\s@.]+\.[^\s@]+$/,
+];
+
+/** Throws an InputError for a first row that has only values. As a header, it would lose its own task. */
+const checkHeader = ({ line, cells }: CsvRow): void => {
+  const isValue = (cell: string): boolean =>
+    cell === '' || isNumber(cell) || valueForms.some((form) => form.test(cell));
+  if (cells.every((cell) => isValue(cell.trim())))
+    throw new InputError(
+      line,
+      'The file seems to have no header, because this row has only numbers, dates, UUIDs, URLs or e-mail addresses. Add a first row with the names of the columns.',
+    );
+};
+
 const readerOf = (header: CsvRow, threadColumn: string | undefined, remarks: Remarks) => {
+  if (header.cells[0]?.startsWith('```') === true)
+    throw new InputError(header.line, 'This is a Markdown code fence: remove it.');
+  if (!hasColumn(header, threadColumn)) checkHeader(header);
   const names = namesOf(header);
   const named = names.filter((name) => name !== '');
   const exact = threadColumn === undefined ? -1 : names.indexOf(threadColumn);

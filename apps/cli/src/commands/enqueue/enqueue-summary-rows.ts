@@ -21,8 +21,9 @@ const valuesOf = (cell: string): readonly [number, number] | null => {
   return [sign * Number(withPoint), sign * Number(withComma)];
 };
 
-/** In a narrow table, the label and the sum fill every column. */
-const totalLabel = /^(?:(?:grand )?totals?|sum):?$/i;
+/** The first word with which spreadsheets label their totals, in the most common languages. */
+const totalLabel =
+  /^(?:(?:grand |sub-?)?total[est]?|totaal|eindtotaal|sum(?:m?[ae])?|som(?:m?[ae])?|gesamt\p{L}*|ergebnis|razem|celkem|yhteensä|toplam|итого?|всего|[合总總総][计計]|합계)(?!\p{L})/iu;
 /** Such as `$`, `kg`, `[km/h]` or `m2`. */
 const unit = /^\D{1,12}(?:[23][)\]]?)?$/;
 /** How many rows below a row of units must show that its columns have numbers. */
@@ -53,6 +54,9 @@ class Column {
     });
   }
 }
+
+/** Whether a cell has a number, in any of the formats of a spreadsheet. */
+export const isNumber = (cell: string): boolean => formattedNumber.test(cell);
 
 const refused = ({ item }: DataRow, issue: string): InputItem => ({ number: item.number, text: '', issue });
 
@@ -96,7 +100,7 @@ export class SummaryRows {
   #mayStartWithUnits(): boolean {
     const [first, ...below] = this.#start;
     if (first === undefined || this.names.length < 2) return false;
-    const isNumberOrEmpty = (cell = ''): boolean => cell === '' || valuesOf(cell) !== null;
+    const isNumberOrEmpty = (cell = ''): boolean => cell === '' || isNumber(cell);
     return first.cells.every(
       (cell, place) =>
         cell === '' || (unit.test(cell) && below.every(({ cells }) => isNumberOrEmpty(cells[place]))),
@@ -131,11 +135,17 @@ export class SummaryRows {
     return item;
   }
 
+  /** Small numbers often add up by chance, so a row is data if its first cell is filled, and is no label of totals. */
   #mayHaveTotals(row: DataRow): boolean {
-    const hasGap = this.#columns.some(
-      ({ filled }, place) => row.cells[place] === '' && filled * 2 > this.#count,
+    // A column that only a few rows fill says nothing by being empty.
+    const [first = '', ...others] = row.cells.filter(
+      (cell, place) => cell !== '' || (this.#columns[place]?.filled ?? 0) * 2 > this.#count,
     );
-    return (hasGap || row.cells.some((cell) => totalLabel.test(cell))) && this.#summedPlace(row) !== -1;
+    if (first !== '' && !totalLabel.test(first)) return false;
+    // The first column may hold a note that the last task lacks. That task has all its other cells, and some are texts.
+    const isTask =
+      first === '' && !others.every(isNumber) && !others.some((cell) => cell === '' || totalLabel.test(cell));
+    return !isTask && this.#summedPlace(row) !== -1;
   }
 
   #summedPlace({ cells }: DataRow): number {

@@ -48,6 +48,8 @@ export async function* readChosen(
 
 const csvIssues = {
   'open quote': 'A quote is not closed: the file may be incomplete.',
+  'stray quote':
+    'A cell begins with a quote, runs over several lines, and does not end with a quote. If a quote belongs to the text, double it and quote the whole cell, as in "27"" screen".',
   'too long': tooLongIssue,
 };
 
