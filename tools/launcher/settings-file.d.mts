@@ -1,4 +1,4 @@
-export function parseSettings(text: string): Record<string, string>;
+export function parseSettings(text: string, isWanted?: (name: string) => boolean): Record<string, string>;
 
 export function withSettingsFile(
   environment: NodeJS.ProcessEnv,

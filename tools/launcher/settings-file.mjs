@@ -7,6 +7,10 @@ const defaultName = 'spool.env';
 const blank = /[ \t]*(?:#.*)?(?:\n|$)/y;
 const assignment =
   /[ \t]*(?:export[ \t]+)?(\w+)[ \t]*=[ \t]*(?:"([^"]*)"|'([^']*)'|([^\s"'#][^\n#]*?)?(?=[ \t]+#|[ \t]*(?:\n|$)))/y;
+/** The same as in `hasUnexpandedVariable` of the contracts, which are not built yet when the launcher starts. */
+const variable = /\$\{(?:\{ ?)?[A-Za-z_][^{}]*\}/;
+
+/** @typedef {{ value: string, line: number, hasSingleQuotes: boolean }} Assignment */
 
 /** @param {Buffer} bytes */
 function decode(bytes) {
@@ -19,23 +23,51 @@ function decode(bytes) {
  * Node's own parser skips a wrong line and cuts a password at `#`, both without a word.
  *
  * @param {string} text
- * @returns {Record<string, string>}
+ * @returns {Map<string, Assignment>}
  * @throws an error that names the line, but not its value
  */
-export function parseSettings(text) {
-  /** @type {Record<string, string>} */
-  const settings = {};
+function parseAssignments(text) {
+  /** @type {Map<string, Assignment>} */
+  const settings = new Map();
+  let line = 1;
   for (let at = 0; at < text.length; at = blank.lastIndex) {
     assignment.lastIndex = at;
     const [, name, double, single, bare] = assignment.exec(text) ?? [];
     blank.lastIndex = name === undefined ? at : assignment.lastIndex;
-    if (!blank.test(text)) {
-      const line = text.slice(0, at).split('\n').length;
+    if (!blank.test(text))
       throw new Error(`Line ${line} is not NAME=value. A value with # needs quotes around it.`);
-    }
-    if (name !== undefined) settings[name] = double ?? single ?? bare ?? '';
+    if (name !== undefined)
+      settings.set(name, {
+        value: double ?? single ?? bare ?? '',
+        line,
+        hasSingleQuotes: single !== undefined,
+      });
+    line += text.slice(at, blank.lastIndex).split('\n').length - 1;
   }
   return settings;
+}
+
+/**
+ * The settings of a text, for which `isWanted` holds. The service cannot see quotes, so `SPOOL_QUOTED_SETTINGS` tells it
+ * which values have a `${NAME}` on purpose.
+ *
+ * @param {string} text
+ * @param {(name: string) => boolean} isWanted
+ * @returns {Record<string, string>}
+ * @throws an error that names the line, but not its value
+ */
+export function parseSettings(text, isWanted = () => true) {
+  const wanted = [...parseAssignments(text)].filter(([name]) => isWanted(name));
+  const withVariable = wanted.filter(([, { value }]) => variable.test(value));
+  for (const [name, { line, hasSingleQuotes }] of withVariable)
+    if (!hasSingleQuotes)
+      throw new Error(
+        `Line ${line} has a \${NAME}, which Spool does not expand. Write the value itself, or set ${name} in the environment. To keep the text as it is, put single quotes around it.`,
+      );
+  return {
+    ...Object.fromEntries(wanted.map(([name, { value }]) => [name, value])),
+    ...(withVariable.length > 0 && { SPOOL_QUOTED_SETTINGS: withVariable.map(([name]) => name).join() }),
+  };
 }
 
 /**
@@ -49,12 +81,11 @@ export function withSettingsFile(environment, { directory, file }) {
   const location = path.resolve(directory, file ?? defaultName);
   if (file === undefined && !existsSync(location)) return environment;
   try {
-    const settings = Object.entries(parseSettings(decode(readFileSync(location))));
     const isSet = (/** @type {string} */ name) => Boolean(environment[name]);
-    const unset = settings.filter(([name]) => !isSet(name) && !isSet(`${name}_FILE`));
     // A secret of the environment also wins over the file of a secret that the settings name.
-    const added = unset.filter(([name]) => !isSet(name.replace(/_FILE$/, '')));
-    return { ...environment, ...Object.fromEntries(added) };
+    const isUnset = (/** @type {string} */ name) =>
+      ![name, `${name}_FILE`, name.replace(/_FILE$/, '')].some(isSet);
+    return { ...environment, ...parseSettings(decode(readFileSync(location)), isUnset) };
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
     throw new Error(`The settings of ${location} cannot be read. ${reason}`, { cause });

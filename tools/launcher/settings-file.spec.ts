@@ -17,6 +17,21 @@ describe('A file of settings', () => {
     expect(() => parseSettings(`A=1\n${line}\nC=3\n`)).toThrow('Line 2 is not NAME=value');
   });
 
+  it.each(['${SECRET}', '"${SECRET}"', 'mysql://u:${SECRET:-a}@h/d', '${{ secrets.A }}'])(
+    'is refused with the value %s',
+    (value) => {
+      expect(() => parseSettings(`A="1\n2"\n\nB=${value}\n`)).toThrow('Line 4 has a ${NAME}');
+    },
+  );
+
+  it('keeps a variable in single quotes, and other dollar signs', () => {
+    expect(parseSettings("A='${A}' # ${B}\nB=pa$$w${rd$X")).toEqual({
+      A: '${A}',
+      B: 'pa$$w${rd$X',
+      SPOOL_QUOTED_SETTINGS: 'A',
+    });
+  });
+
   it('is read as docs/reference/settings.md shows it', () => {
     const page = readFileSync(new URL('../../docs/reference/settings.md', import.meta.url), 'utf8');
     const [, example = ''] = /^```ini\n(.*?)^```$/ms.exec(page) ?? [];
@@ -47,7 +62,7 @@ describe('The settings of a folder', () => {
   });
 
   it('come from spool.env, and the environment wins', () => {
-    const text = '\uFEFFPORT=1\r\nHOST=é\r\nSPOOL_API_KEY=a\r\nDATABASE_URL_FILE=b\r\n';
+    const text = '\uFEFFPORT=${PORT}\r\nHOST=é\r\nSPOOL_API_KEY=a\r\nDATABASE_URL_FILE=b\r\n';
     writeFileSync(path.join(directory, 'spool.env'), text);
     const environment = { PORT: '2', HOST: '', SPOOL_API_KEY_FILE: 'c', DATABASE_URL: 'd' };
     expect(withSettingsFile(environment, { directory })).toEqual({ ...environment, HOST: 'é' });

@@ -33,6 +33,32 @@ describe('Saving the form keeps every setting', () => {
   });
 });
 
+describe('A time changes beside the setting that lifts it', () => {
+  it.each([
+    [
+      'queues',
+      everyQueueSetting,
+      ['Dead and completed tasks', 'Restarted tasks are kept'],
+      { retention: { deadMs: 10_800_000, keepDead: true } },
+    ],
+    [
+      'schedules',
+      everyScheduleSetting,
+      ['More settings', 'Catch-up window'],
+      { catchUpWindowMs: 10_800_000, catchUpBeyondWindow: true },
+    ],
+  ] as const)('in the form of %s', async (list, settings, [fold, label], expected) => {
+    await stage.client[list].put('timed', settings);
+    const page = await stage.open(`/${list}/timed?edit=yes`);
+    await expectShown(page.getByText(fold));
+    if (!(await page.getByLabel(label).isVisible())) await page.getByText(fold).click();
+    await page.getByLabel(label).fill('3h');
+    await page.getByRole('button', { name: 'Save' }).click();
+    await expectShown(toast(page, 'Changed timed'));
+    expect(await stage.client[list].get('timed')).toMatchObject(expected);
+  });
+});
+
 describe('The form of a queue', () => {
   /** Settings, or groups of them, that have no field on purpose. */
   const unshown = ['push'];

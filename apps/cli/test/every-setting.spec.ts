@@ -57,7 +57,7 @@ describe('Every setting', () => {
     const text = JSON.stringify(everyQueueSetting, (name, value) =>
       quoted.includes(name) ? String(value) : value,
     );
-    await cli.json('queues', 'create', 'patched');
+    await cli.json('queues', 'create', 'patched', '--keep-dead', '1d');
     expect(
       await cli.json('queues', 'set', 'patched', '--config', await saved('queue.json', text)),
     ).toMatchObject(everyQueueSetting);

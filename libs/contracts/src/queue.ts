@@ -57,7 +57,7 @@ const deadLetter = z
     message: 'You can set "queue" only with the mode "forward".',
   });
 
-const defaultDeadMs = 30 * 86_400_000;
+export const defaultDeadMs = 30 * 86_400_000;
 
 const retentionMs = wholeNumber(0, limits.retentionMs);
 
@@ -84,7 +84,7 @@ const retention = z
       .boolean()
       .optional()
       .describe(
-        'With true, a dead task stays until somebody restarts or deletes it. The default is true, unless you set `deadMs`.',
+        'With true, a dead task stays until somebody restarts or deletes it. The default is true, unless you set `deadMs`. While it stays true, Spool refuses a new `deadMs`, except in a patch without `completedMs`.',
       ),
     cancelledMs: retentionMs
       .optional()

@@ -60,6 +60,8 @@ export const scheduleSpec = z
       // oxlint-disable-next-line typescript/no-unsafe-never -- zod discards this value after an issue
       return z.NEVER;
     };
+    if (cron === undefined && everyMs === undefined && timeZone !== undefined)
+      return refuse(['timeZone'], 'Put "timeZone" into the same entry of "specs" as its "cron".');
     if (cron === undefined && everyMs === undefined)
       return refuse([], 'A spec has "cron" (with "timeZone") or "everyMs" (with "anchor").');
     if (cron !== undefined && everyMs !== undefined)
@@ -133,7 +135,7 @@ export const scheduleSettings = z
       .boolean()
       .optional()
       .describe(
-        'With true, the latest missed time runs however late, if no missed time lies within the window. The default is true, unless you set `catchUp` or `catchUpWindowMs`.',
+        'With true, the latest missed time runs however late, if no missed time lies within the window. The default is true, unless you set `catchUp` or `catchUpWindowMs`. While it stays true, Spool refuses a new `catchUpWindowMs`, except in a patch without `catchUp`.',
       ),
     paused: z.boolean().optional().describe('If you leave this out, a paused schedule stays paused.'),
     note: pauseNote.nullable().optional(),

@@ -45,11 +45,11 @@ const durationOf = (text: string): number => {
   return Number(digits) * unitMs[unit as keyof typeof unitMs];
 };
 
+export const durationRule =
+  'Write a duration as one whole number with one unit, such as 500ms, 10s, 90m, 1h or 7d, or as a number of milliseconds.';
+
 /** A duration such as `5m`, parsed to milliseconds. */
-export const durationText = z
-  .string()
-  .regex(durationForm, 'Write a duration such as 10s, 5m, 1h or 7d, or a number of milliseconds.')
-  .transform(durationOf);
+export const durationText = z.string().regex(durationForm, durationRule).transform(durationOf);
 
 /** How long a task may wait for a start, from the time at which it is first due. */
 export const ttlMs = wholeNumber(1, limits.delayMs);

@@ -1,4 +1,11 @@
-import { type Page, type Queue, type QueueConfiguration, withShortRetention } from '@spool/contracts';
+import {
+  issuesOfRetentionChange,
+  type Page,
+  type Retention,
+  type Queue,
+  type QueueConfiguration,
+  withShortRetention,
+} from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { client, useChange, useRead } from './client.js';
 import { useLiveList } from './live/live-list.js';
@@ -104,8 +111,23 @@ const saveQueue = (name: string, given: QueueConfiguration, onlyVersion?: number
 };
 
 /** Replaces a queue's configuration; refused when its version is not `onlyVersion`. */
-export const useConfigureQueue = (queue: string, onlyVersion: number) =>
-  useChange((configuration: QueueConfiguration) => saveQueue(queue, configuration, onlyVersion));
+export const useConfigureQueue = (queue: string, onlyVersion: number, stored: Retention) =>
+  useChange(async (configuration: QueueConfiguration) => {
+    const { retention } = configuration;
+    if (issuesOfRetentionChange(stored, retention).length === 0)
+      return await saveQueue(queue, configuration, onlyVersion);
+    // The form shows `keepDead` beside the time, so the operator means both. Spool takes that only in a patch.
+    const others = { ...configuration, retention: { ...retention, deadMs: stored.deadMs } };
+    const { version } = await saveQueue(queue, others, onlyVersion);
+    const patch = { retention: { deadMs: retention.deadMs, keepDead: true } };
+    return await saveVersion({
+      name: ['queue', queue, patch],
+      version,
+      values: patch,
+      send: () => client.queues.patch(queue, patch),
+      read: () => client.queues.get(queue),
+    });
+  });
 
 /** Creates a queue; refused when one of that name exists. */
 export const useCreateQueue = () =>

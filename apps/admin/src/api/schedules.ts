@@ -1,5 +1,11 @@
 import { JsonText, SpoolProblem } from '@spool/client';
-import { type Schedule, type ScheduleConfigurationInput, withShortCatchUp } from '@spool/contracts';
+import {
+  catchUpOf,
+  issuesOfCatchUpChange,
+  type Schedule,
+  type ScheduleConfigurationInput,
+  withShortCatchUp,
+} from '@spool/contracts';
 import { skipToken, useQuery } from '@tanstack/react-query';
 import { client, useAction, useChange, useRead } from './client.js';
 import { useLiveList } from './live/live-list.js';
@@ -67,18 +73,38 @@ export interface ScheduleDraft {
   readonly payloadText: string;
 }
 
-/** Replaces the schedule of a version, or creates one. Refused when Spool has another version, or has the name. */
-export const useSaveSchedule = (onlyVersion: number | undefined) =>
-  useChange(({ name, settings, task, payloadText }: ScheduleDraft) => {
-    const body = { ...withShortCatchUp(settings), task: { ...task, payload: new JsonText(payloadText) } };
-    return saveVersion({
-      name: ['schedule', name, body],
-      version: onlyVersion,
-      values: body,
-      send: () =>
-        payloadClient().schedules.put(name, body, {
-          condition: onlyVersion === undefined ? { onlyCreate: true } : { onlyVersion },
-        }),
+const saveSchedule = (
+  { name, settings, task, payloadText }: ScheduleDraft,
+  onlyVersion: number | undefined,
+) => {
+  const body = { ...withShortCatchUp(settings), task: { ...task, payload: new JsonText(payloadText) } };
+  return saveVersion({
+    name: ['schedule', name, body],
+    version: onlyVersion,
+    values: body,
+    send: () =>
+      payloadClient().schedules.put(name, body, {
+        condition: onlyVersion === undefined ? { onlyCreate: true } : { onlyVersion },
+      }),
+    read: () => client.schedules.get(name),
+  });
+};
+
+/** Replaces the `stored` schedule, or creates one. Refused when Spool has another version, or has the name. */
+export const useSaveSchedule = (stored: Schedule | undefined) =>
+  useChange(async (draft: ScheduleDraft) => {
+    const { name, settings } = draft;
+    if (stored === undefined || issuesOfCatchUpChange(stored, catchUpOf(settings)).length === 0)
+      return await saveSchedule(draft, stored?.version);
+    // The form shows `catchUpBeyondWindow` beside the window, so the operator means both. Spool takes that only in a patch.
+    const others = { ...draft, settings: { ...settings, catchUpWindowMs: stored.catchUpWindowMs } };
+    const { version } = await saveSchedule(others, stored.version);
+    const patch = { catchUpWindowMs: settings.catchUpWindowMs, catchUpBeyondWindow: true };
+    return await saveVersion({
+      name: ['schedule', name, patch],
+      version,
+      values: patch,
+      send: () => client.schedules.patch(name, patch),
       read: () => client.schedules.get(name),
     });
   });

@@ -44,6 +44,12 @@ describe('The settings', () => {
     expect(problemOf({ SPOOL_TRACE_URL: url })).toContain('an http or https URL that contains {traceId}');
   });
 
+  it('refuse an unexpanded variable, unless it was quoted', () => {
+    const environment = { SPOOL_ADMIN_PASSWORD: '${CONSOLE_SECRET}', PS1: '${debian_chroot}' };
+    expect(problemOf(environment)).toContain('SPOOL_ADMIN_PASSWORD has a ${NAME} that nothing has expanded');
+    expect(problemOf({ ...environment, SPOOL_QUOTED_SETTINGS: 'HOST,SPOOL_ADMIN_PASSWORD' })).toBe('');
+  });
+
   it('are read from the environment', () => {
     const config = readConfig({
       DATABASE_URL: databaseUrl,

@@ -7,6 +7,7 @@ import { readSecretFiles } from './secret-files.js';
 import type { GroupGrant } from './group-roles.js';
 import { type Environment, environmentSchema, tlsSettingsOf } from './settings.js';
 import { readTracingSettings, type Variables } from './tracing-settings.js';
+import { unexpandedSettings } from './unexpanded-settings.js';
 import { misspeltSettings } from './unknown-settings.js';
 
 const configOf = (environment: Environment, variables: Variables) => ({
@@ -80,13 +81,13 @@ const wrongSettings = (issues: readonly string[]): ConfigError =>
 const readChosen = (all: Variables, isRead: (name: string) => boolean): Config => {
   const variables = Object.fromEntries(Object.entries(all).filter(([name]) => isRead(name)));
   const { secrets, issues } = readSecretFiles(variables);
-  const misspelt = misspeltSettings(all, isRead);
-  if (issues.length > 0) throw wrongSettings([...misspelt, ...issues]);
+  const slips = [...misspeltSettings(all, isRead), ...unexpandedSettings(all, isRead)];
+  if (issues.length > 0) throw wrongSettings([...slips, ...issues]);
   const set = Object.entries({ ...variables, ...secrets }).filter(([, value]) => value !== '');
   const { data, error } = environmentSchema.safeParse(Object.fromEntries(set), { error: issueMessage });
-  if (data !== undefined && misspelt.length === 0) return configOf(data, variables);
+  if (data !== undefined && slips.length === 0) return configOf(data, variables);
   const invalid = error?.issues.map(({ path, message }) => `${String(path[0])} ${message}`) ?? [];
-  throw wrongSettings([...misspelt, ...invalid]);
+  throw wrongSettings([...slips, ...invalid]);
 };
 
 /** Reads the settings from the environment. Throws one {@link ConfigError} that names every issue. */

@@ -9,6 +9,7 @@ import {
   type AlertSilence,
   type HealthProblemKind,
   type HealthProblemSeverity,
+  hasUnexpandedVariable,
 } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import { durationArgument, subcommand } from '../arguments.js';
@@ -85,6 +86,10 @@ const setChannel = async ({ client, output }: CommandContext, name: string, opti
   const type = options.type ?? stored?.type;
   const { address, addressFile } = options;
   const url = addressFile === undefined ? address : (await readTextFile(addressFile)).trim();
+  if (hasUnexpandedVariable(url ?? ''))
+    throw usageError(
+      'Spool does not expand ${NAME} in an address: write the value itself, and a real "$" as %24.',
+    );
   if (type === undefined || (url === undefined && type !== stored?.type))
     throw usageError(
       'To create a channel or change its type, give --type and either --address or --address-file.',

@@ -1,13 +1,16 @@
 import { JsonText } from '@spool/client';
 import {
+  durationRule,
   durationText,
   findNumberTextIssue,
   isObject,
+  issueMessage,
   memberPaths,
   newTask,
   queueConfiguration,
   scheduleSettings,
 } from '@spool/contracts';
+import type { z } from 'zod';
 
 export type Path = readonly (string | number)[];
 
@@ -31,6 +34,10 @@ const tagsSetting = /^(?:task\.)?tags$/;
 const payloadSetting = /^(?:task\.)?payload$/;
 /** The deepest settings are such as `limits.perKey.rate.perMs`. */
 const maxDepth = 4;
+
+/** For a file that has no single quotes. */
+export const unexpandedIssue =
+  'Spool does not expand ${NAME}: write the value itself. To keep such a text, put it in single quotes in a file for spool apply.';
 
 /** `a,b` may be one tag or two. */
 export const isOneTag = (text: string): boolean => !/[,;|\n]|^\s*[[{]/.test(text);
@@ -68,6 +75,14 @@ export const readMembers = (
   Object.fromEntries(
     Object.entries(members).map(([key, member]) => [key, readSettings(member, reader, [...path, key])]),
   );
+
+/** Whether a value that has passed {@link readSettings} is a text in place of a duration. */
+export const isUnreadDuration = (value: unknown, path: readonly PropertyKey[]): boolean =>
+  typeof value === 'string' && durationSetting.test(path.join('.'));
+
+/** The messages of the API, except that a file may also have a duration where the API takes only a number. */
+export const settingIssueMessage: z.core.$ZodErrorMap = (issue) =>
+  isUnreadDuration(issue.input, issue.path ?? []) ? durationRule : issueMessage(issue);
 
 /** For JSON, whose parser does not keep how a fraction was written. */
 export const wholeNumbersAsText: SettingsReader = {

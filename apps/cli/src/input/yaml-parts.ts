@@ -2,6 +2,7 @@
  * Turns a YAML document into the values of JSON. The package's own `toJS` keeps neither places nor digits, and its
  * limit counts aliases whatever their size.
  */
+import { hasUnexpandedVariable } from '@spool/contracts';
 import {
   isAlias,
   isCollection,
@@ -20,7 +21,7 @@ import { limitIssues, yamlLimits } from './yaml-limits.js';
 export interface Part {
   readonly value: unknown;
   readonly offset: number;
-  /** A number as it is written. */
+  /** A number, or a text with a `${NAME}`, as it is written. */
   readonly source?: string | undefined;
   readonly parts?: ReadonlyMap<string, Part> | readonly Part[] | undefined;
 }
@@ -60,7 +61,10 @@ export class PartReader {
   /** The deepest level within the value that is being read. */
   #deepest = 0;
 
-  constructor(private readonly refusals: Refusals) {}
+  constructor(
+    private readonly text: string,
+    private readonly refusals: Refusals,
+  ) {}
 
   read(node: ParsedNode | null, level = 0, offset = node?.range[0] ?? 0): Part {
     if (isAlias(node)) {
@@ -124,7 +128,10 @@ export class PartReader {
     }
     const issue = findScalarIssue(node);
     if (issue !== null) this.refusals.refuse(node.range[0], issue);
-    return { value: node.value, offset, source: typeof node.value === 'number' ? node.source : undefined };
+    const { value, source, range } = node;
+    if (typeof value === 'string' && hasUnexpandedVariable(value))
+      return { value, offset, source: this.text.slice(range[0], range[1]) };
+    return { value, offset, source: typeof value === 'number' ? source : undefined };
   }
 
   #readMembers({ items }: YAMLMap.Parsed, level: number): Map<string, Part> {

@@ -1,3 +1,4 @@
+import { hasUnexpandedVariable } from '@spool/contracts';
 import {
   Composer,
   isScalar,
@@ -25,11 +26,14 @@ const syntaxIssueOf = ({ code, message }: YAMLError): string => {
   return `${message.replace(/\.$/, '')}.`;
 };
 
+/** Between braces, YAML does not even read a variable as a text. */
+const variableAdvice = 'Spool does not expand ${NAME}: write the value, or { env: NAME } for a secret.';
+
 const commentIssue = 'YAML comments begin with #: change or remove this comment.';
 const commentLine = /^[ \t]*\/[/*]/;
 
 export interface ParsedYaml extends ParsedFile {
-  /** The number at a path as it is written. */
+  /** The number, or the text with a `${NAME}`, at a path as it is written. */
   readonly sourceOf: (path: readonly PropertyKey[]) => string | undefined;
   readonly warnings: readonly { readonly line: number; readonly message: string }[];
 }
@@ -95,9 +99,14 @@ const fileOf = (root: Part, lines: LineCounter, warnings: ReturnType<typeof find
 
 /**
  * Parses YAML with merge keys to the values of JSON. Throws a usage error with the line of anything that would change,
- * except for the digits of a number: check those with `sourceOf`.
+ * except for the digits of a number: check those with `sourceOf`. `check` sees the first document before a second one is
+ * refused, because joining them does not help a file that is meant for another program.
  */
-export const parseYaml = (written: string, file: string): ParsedYaml => {
+export const parseYaml = (
+  written: string,
+  file: string,
+  check?: (parsed: ParsedYaml) => void,
+): ParsedYaml => {
   const text = checkSize(written);
   if (typeof text !== 'string') throw fileError(file, text.line, text.issue);
   const refuse = (offset: number | undefined, issue: string): never => {
@@ -109,6 +118,7 @@ export const parseYaml = (written: string, file: string): ParsedYaml => {
     if (line.startsWith('```')) return refuse(offset, 'This is a Markdown code fence: remove it.');
     if (line.includes('\u00a0'))
       return refuse(offset, `${issue} The line has a no-break space: type a plain one.`);
+    if (hasUnexpandedVariable(line)) return refuse(offset, `${issue} ${variableAdvice}`);
     return refuse(offset, unquotedCron.test(line) ? `${issue} ${quoteCron}` : issue);
   };
   // YAML would read such a comment as a part of the key or the value beside it.
@@ -116,10 +126,15 @@ export const parseYaml = (written: string, file: string): ParsedYaml => {
   if (comment !== null) refuse(comment, commentIssue);
   const lines = new LineCounter();
   const [document, second] = firstDocumentsOf(syntaxOf(text, lines, refuse));
-  if (document === undefined) return fileOf({ value: null, offset: 0 }, lines, []);
-  const error = document.errors[0] ?? document.warnings.find(({ code }) => code === 'TAG_RESOLVE_FAILED');
+  const error = document?.errors[0] ?? document?.warnings.find(({ code }) => code === 'TAG_RESOLVE_FAILED');
   if (error !== undefined) refuseSyntax(error.pos[0], syntaxIssueOf(error));
-  if (second !== undefined) refuse(second.range[0], 'A second document begins here: join it with the first.');
-  const root = new PartReader({ refuse, refuseSyntax }).read(document.contents);
-  return fileOf(root, lines, findCutTexts(document, text));
+  const root = new PartReader(text, { refuse, refuseSyntax }).read(document?.contents ?? null);
+  const parsed = fileOf(root, lines, document === undefined ? [] : findCutTexts(document, text));
+  check?.(parsed);
+  if (second !== undefined)
+    refuse(
+      second.range[0],
+      'A second document begins here: join it with the first, or remove it if it is not for Spool.',
+    );
+  return parsed;
 };

@@ -45,7 +45,7 @@ export const ConfigurePanel = ({ queue, onClose }: QueuePanelProps) => {
   const fields = formValuesOf(stored);
   const { form, submit, refusals } = useSchemaForm(configurationForm, fields);
   const [openedVersion] = useState(version);
-  const configure = useConfigureQueue(name, openedVersion);
+  const configure = useConfigureQueue(name, openedVersion, stored.retention);
   const save = submit((configuration) =>
     configure.run(keepUnshown(configuration, stored, fields), {
       onSuccess: afterSave(onClose),

@@ -168,7 +168,7 @@ export const SchedulePanel = ({ schedule, onSaved, onClose }: SchedulePanelProps
   const { form, field, submit, refusals, zone } = useScheduleForm(stored);
   const { setFocus } = form;
   useEffect(() => setFocus(isNew ? 'name' : 'queue'), [setFocus, isNew]);
-  const saving = useSaveSchedule(stored?.version);
+  const saving = useSaveSchedule(stored);
   const save = submit((request) =>
     saving.run(request, {
       onSuccess: afterSave(() => onSaved(request.name)),

@@ -12,6 +12,7 @@ import {
   checkEmpty,
   checkForwarding,
   checkNoForwardingTo,
+  checkRetention,
   checkThreadScope,
   type Forwarding,
 } from './queue-rules.js';
@@ -61,6 +62,7 @@ export class QueueCheckService {
     if (url !== current?.configuration.push?.url && caller.permissions.has('admin'))
       await refusals.of('/push/url', () => checkPushUrl(this.guard, caller, url));
     await refusals.of('/deadLetter', () => checkForwarding(name, given, queues, caller));
+    await refusals.of('/retention', () => checkRetention(current, given));
     const push = await refusals.of('/push', () =>
       this.database.read((sql) => checkPush(sql, this.keyring, { current, given, caller })),
     );

@@ -1,5 +1,5 @@
 /** The rules that can refuse the change or the deletion of a queue. Both the real change and its dry run use them. */
-import type { QueueConfiguration } from '@spool/contracts';
+import { issuesOfRetentionChange, type QueueConfiguration, type QueuePatch } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { SpoolError, validationFailed } from '../../shared/spool-error.js';
@@ -43,6 +43,16 @@ export const checkForwarding = (
     }
     visited.add(next);
   }
+};
+
+/** Throws `validation_failed` if `keepDead` has come back with a changed `deadMs`. */
+export const checkRetention = (
+  current: QueueRecord | null,
+  given: QueueConfiguration,
+  patch?: QueuePatch,
+): void => {
+  const issues = issuesOfRetentionChange(current?.configuration.retention, given.retention, patch);
+  if (issues.length > 0) throw validationFailed(issues);
 };
 
 /** Throws `conflict` if a schedule still enqueues into the queue that is to be deleted. */

@@ -58,6 +58,7 @@ import {
   checkNoForwardingTo,
   checkNoOpenJoin,
   checkNoSchedule,
+  checkRetention,
   checkThreadScope,
   targetOf,
 } from './queue-rules.js';
@@ -89,6 +90,7 @@ export class QueuesService {
       const current = queues.find((queue) => queue.name === name) ?? null;
       checkPrecondition(precondition, { noun: 'queue', version: current?.version ?? null });
       checkForwarding(name, given, queues, audit.caller);
+      checkRetention(current, given);
       const change = { current, given, caller: audit.caller };
       const { configuration, audited, storeSecrets } = await separateSecrets(sql, this.keyring, change);
       if (current === null) await insertQueue(sql, name, configuration);
@@ -119,6 +121,7 @@ export class QueuesService {
         given: mergeConfiguration(current.configuration, patch),
         caller: audit.caller,
       };
+      checkRetention(current, change.given, patch);
       const { configuration, audited, storeSecrets } = await separateSecrets(sql, this.keyring, change);
       // An unchanged forwarding target needs no check, because a queue cannot be deleted while another queue forwards
       // to it.

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
 import {
   type ConfigurationCheck,
+  issuesOfCatchUpChange,
   limits,
   mergeSchedulePatch,
   type Page,
@@ -104,6 +105,7 @@ export class SchedulesService {
       const before = current === null ? null : await wholeOf(sql, current);
       requireCovered(before, audit.caller);
       checkPrecondition(precondition, { noun: 'schedule', version: current?.version ?? null });
+      requireCatchUp(configuration, current);
       await this.store(sql, { name, before, configuration, queue, audit });
       const stored = await readAgain(sql, name);
       const schedule = keepsHiddenPayload({ before, configuration, audit })
@@ -125,6 +127,7 @@ export class SchedulesService {
       checkPrecondition(precondition, { noun: 'schedule', version: before.record.version });
       const configuration = mergeSchedule(before, patch);
       requireSpecs(configuration, before.record);
+      requireCatchUp(configuration, before.record, patch);
       const queue = await lockVisibleQueue(sql, configuration, audit.caller);
       await this.store(sql, { name, before, configuration, queue, audit });
       return toChangedResponse(await readAgain(sql, name), audit.caller);
@@ -144,6 +147,7 @@ export class SchedulesService {
     const before = found !== null && coversQueue(caller, found.queue) ? found : null;
     const refusals = new Refusals();
     await refusals.of('/specs', () => requireSpecs(configuration, before?.record ?? null));
+    await refusals.of('', () => requireCatchUp(configuration, before?.record ?? null));
     await refusals.of('/queue', () => {
       const threadScope = assumedThreadScope ?? queue?.configuration.threadScope;
       if (threadScope === undefined || !coversQueue(caller, configuration.queue))
@@ -301,6 +305,15 @@ const requireSpecs = (
   current: ScheduleRecord | null,
 ): void => {
   const issues = issuesOfSpecs(specs, current?.configuration.specs);
+  if (issues.length > 0) throw validationFailed(issues);
+};
+
+const requireCatchUp = (
+  wanted: ScheduleConfiguration,
+  current: ScheduleRecord | null,
+  patch?: SchedulePatch,
+): void => {
+  const issues = issuesOfCatchUpChange(current?.configuration, wanted, patch);
   if (issues.length > 0) throw validationFailed(issues);
 };
 

@@ -66,7 +66,7 @@ describe('Every setting of a queue', () => {
   });
 
   it('is set by a PATCH', async () => {
-    await spool.call('PUT', '/v1/queues/patched', {});
+    await spool.call('PUT', '/v1/queues/patched', { retention: { keepDead: false } });
     expect((await spool.call('PATCH', '/v1/queues/patched', everyQueueSetting)).body).toMatchObject(
       everyQueueSetting,
     );
@@ -136,7 +136,7 @@ describe('Every setting of a schedule', () => {
   });
 
   it('is set by a PATCH, and kept by a PATCH that does not name it', async () => {
-    await spool.call('PUT', '/v1/schedules/patched', plain);
+    await spool.call('PUT', '/v1/schedules/patched', { ...plain, catchUpBeyondWindow: false });
     for (const patch of [everyScheduleSetting, { task: {} }])
       expect((await spool.call('PATCH', '/v1/schedules/patched', patch)).body).toMatchObject(
         everyScheduleSetting,

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import * as fc from 'fast-check';
 import { jsonOf, parseExact } from '../../exact-numbers.js';
 import { ApplyFile } from './apply-file.js';
-import { toYaml } from './export.js';
+import { toJson, toYaml } from './export.js';
 import { readQueues } from '../queues/queues-apply.js';
 import { readSchedules } from '../schedules/schedules-file.js';
 
@@ -11,6 +11,7 @@ const read = (text: string) => {
     TOKEN: 's3cret\n',
     URL: 'https://shop.example/',
     EMPTY: '',
+    UNEXPANDED: '${TOKEN}',
   });
   const [entry] = [...readQueues(file), ...readSchedules(file)];
   return { settings: entry?.settings, issues: file.issues, warnings: file.warnings };
@@ -97,29 +98,66 @@ describe('A file of queues and schedules', () => {
     ['{ env: MISSING }', 'MISSING is not set'],
     ['{ env: EMPTY }', 'EMPTY is not set, or empty'],
     ['{ env: $TOKEN }', 'without "$"'],
+    ['Bearer ${TOKEN}', 'does not expand ${NAME}. To read the environment'],
+    ['"${TOKEN:-a}"', 'does not expand'],
+    ['>-\n          ${TOKEN}', 'does not expand'],
+    ['{ env: UNEXPANDED }', 'that nothing has expanded'],
     ['{ file: a }', 'This must be a string, { env: NAME }'],
   ])('refuses the header %s', (written, issue) => {
     expect(withHeader(written).issues).toEqual([expect.stringContaining(issue)]);
   });
 
-  it.each(['Bearer ${TOKEN}', '$TOKEN', 'Bearer %TOKEN%', 'Bearer {{ token }}'])(
-    'keeps %s, with a warning',
-    (Key) => {
-      expect(withHeader(Key)).toMatchObject({
-        settings: { push: { headers: { Key } } },
-        warnings: [
-          expect.stringMatching(
-            /^f: line 6: queue q: push.headers.Key: Variables in a string .* \{ env: TOKEN \}/,
-          ),
-        ],
-      });
-    },
-  );
+  it.each(['$TOKEN', 'Bearer %TOKEN%', 'Bearer {{ token }}'])('keeps %s, with a warning', (Key) => {
+    expect(withHeader(Key)).toMatchObject({
+      settings: { push: { headers: { Key } } },
+      warnings: [
+        expect.stringMatching(
+          /^f: line 6: queue q: push.headers.Key: Variables in a string .* \{ env: TOKEN \}/,
+        ),
+      ],
+    });
+  });
 
-  it('warns of a variable in a payload', () => {
-    expect(withTask("{ payload: { to: '${MAIL}' } }").warnings).toEqual([
-      expect.stringContaining('task.payload: Variables in a string'),
+  it('keeps a variable in a payload, in single quotes and through an export, and refuses it elsewhere', () => {
+    const task = { type: '${TYPE}', payload: { to: '${MAIL}' } };
+    const kept = { settings: { task }, issues: [], warnings: [] };
+    expect(withTask(`{ type: '\${TYPE}', payload: { to: "\${MAIL}" } }`)).toMatchObject(kept);
+    for (const write of [toYaml, toJson])
+      expect(
+        read(write({ schedules: { s: { queue: 'q', task, specs: [{ cron: '@daily' }] } } })),
+      ).toMatchObject(kept);
+    expect(withHeader("'${TOKEN}'").settings).toMatchObject({ push: { headers: { Key: '${TOKEN}' } } });
+    expect(withTask('{ payload: 1, tags: [a, "${TAG}"] }').issues).toEqual([
+      expect.stringContaining('task.tags.1: Spool does not expand'),
     ]);
+    expect(() => withTask('{ payload: 1, type: ${TYPE} }')).toThrow('does not expand');
+  });
+
+  it.each(['1h30m', '1.5h', '90 min'])('names the form of a duration for %s', (everyMs) => {
+    expect(
+      read(`schedules: { s: { queue: q, task: { payload: 1 }, specs: [{ everyMs: ${everyMs} }] } }`).issues,
+    ).toEqual([expect.stringMatching(/specs.0.everyMs: .* one unit, such as .*90m/)]);
+  });
+
+  it.each([
+    [
+      "specs: [{ cron: '@daily' }], timeZone: UTC",
+      'timeZone: There is no such setting here. Write it as timeZone within an entry of specs.',
+    ],
+    ["specs: [{ cron: '@daily', timezone: UTC }]", 'Write it as timeZone within'],
+    ["specs: [{ cron: '@daily' }, { timeZone: UTC }]", 'the same entry of "specs" as its "cron"'],
+    ["specs: [{ cron: '@daily' }], threadId: a", 'Write it as task.threadId.'],
+    ["specs: [{ cron: '@daily' }], colour: red", 'colour: There is no such setting.'],
+  ])('names the place of the setting in %s', (settings, issue) => {
+    expect(read(`schedules: { s: { queue: q, task: { payload: 1 }, ${settings} } }`).issues).toEqual([
+      expect.stringContaining(issue),
+    ]);
+  });
+
+  it('names what a file of several foreign documents lacks', () => {
+    expect(() => read('kind: Service\n---\nkind: Deployment\n')).toThrow(
+      'line 1: The file must have "queues" or "schedules"',
+    );
   });
 });
 

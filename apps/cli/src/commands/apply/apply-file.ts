@@ -1,14 +1,15 @@
-import { isObject, issueMessage } from '@spool/contracts';
+import { isObject } from '@spool/contracts';
 import type { z } from 'zod';
 import { prepareTask } from '../../exact-numbers.js';
-import { readSettings, type Path } from '../../input/settings.js';
+import { readSettings, settingIssueMessage, type Path } from '../../input/settings.js';
 import { fileError } from '../../input/text.js';
 import { findNumberWarning } from '../../input/yaml-warnings.js';
 import { parseYaml, type ParsedYaml } from '../../input/yaml.js';
 import { Messages } from './apply-messages.js';
 import { exactAdvice, exactSetting, isInPayload, readNumbers } from './apply-numbers.js';
-import { findVariableWarning, readSecret, type Environment } from './apply-variables.js';
+import { findVariableIssue, findVariableWarning, readSecret, type Environment } from './apply-variables.js';
 import type { Describe } from './changes.js';
+import { describeUnknownKey } from './unknown-keys.js';
 
 type Section = 'queues' | 'schedules';
 
@@ -39,6 +40,21 @@ const countSettings = (value: unknown, path: Path = []): number =>
         0,
       );
 
+const checkSections = ({ value, lineOf }: ParsedYaml, file: string, sections: readonly Section[]): void => {
+  const members = isObject(value) ? value : {};
+  const names = Object.keys(members).filter((name) => !isExtension(name));
+  const isSection = (name: string): boolean => sections.some((section) => section === name);
+  const wrong = names.find((name) => !isSection(name) || !isObject(members[name]));
+  if (names.length > 0 && wrong === undefined) return;
+  const expected = sections.map((section) => `"${section}"`).join(' or ');
+  const hint = wrong === 'queues' && !isSection(wrong) ? ' For queues, use spool apply.' : '';
+  throw fileError(
+    file,
+    lineOf([wrong ?? 'schedules']),
+    `The file must have ${expected}, with a configuration for each name. Other top-level keys must begin with "x-".${hint}`,
+  );
+};
+
 /** A YAML file with a configuration for each name of its sections. */
 export class ApplyFile {
   readonly #issues = new Messages('issues');
@@ -53,21 +69,10 @@ export class ApplyFile {
     sections: readonly Section[],
     private readonly environment: Environment = {},
   ) {
-    this.#yaml = parseYaml(text, file);
-    const { value, lineOf, warnings } = this.#yaml;
+    this.#yaml = parseYaml(text, file, (parsed) => checkSections(parsed, file, sections));
+    const { value, warnings } = this.#yaml;
     for (const { line, message } of warnings) this.#warnings.add(() => `${file}: line ${line}: ${message}`);
     this.#members = isObject(value) ? value : {};
-    const names = Object.keys(this.#members).filter((name) => !isExtension(name));
-    const isSection = (name: string): boolean => sections.some((section) => section === name);
-    const wrong = names.find((name) => !isSection(name) || !isObject(this.#members[name]));
-    if (names.length > 0 && wrong === undefined) return;
-    const expected = sections.map((section) => `"${section}"`).join(' or ');
-    const hint = wrong === 'queues' && !isSection(wrong) ? ' For queues, use spool apply.' : '';
-    throw fileError(
-      file,
-      lineOf([wrong ?? 'schedules']),
-      `The file must have ${expected}, with a configuration for each name. Other top-level keys must begin with "x-".${hint}`,
-    );
   }
 
   /** The issues of the entries that have been read, with their lines. */
@@ -102,17 +107,20 @@ export class ApplyFile {
       const entry = this.#readNumbers(section, name, written ?? {}, describe);
       const settings = readSettings(entry, {
         textOf: (_, path) => this.#yaml.sourceOf([section, name, ...path]),
-        resolve: (value, path) => this.#resolve(value, path, describe),
+        resolve: (value, path) =>
+          this.#resolve(value, this.#yaml.sourceOf([section, name, ...path]), path, describe),
       });
       if (this.#issues.count > issuesBefore) return [];
       const prepared =
         isObject(settings) && 'task' in settings
           ? { ...settings, task: prepareTask(settings['task']) }
           : settings;
-      const parsed = schema.safeParse(prepared, { error: issueMessage });
+      const parsed = schema.safeParse(prepared, { error: settingIssueMessage });
       for (const issue of [...(named.error?.issues ?? []), ...(parsed.error?.issues ?? [])]) {
-        const key = issue.code === 'unrecognized_keys' ? issue.keys.slice(0, 1) : [];
-        this.#issues.add(() => describe([...issue.path, ...key], issue.message));
+        if (issue.code !== 'unrecognized_keys') this.#issues.add(() => describe(issue.path, issue.message));
+        else
+          for (const key of issue.keys)
+            this.#issues.add(() => describe([...issue.path, key], describeUnknownKey(section, key)));
       }
       if (!parsed.success) return [];
       for (const [path, number] of numbersIn(settings)) {
@@ -135,9 +143,11 @@ export class ApplyFile {
     return readNumbers(settings, { isExact: isExact === true, sourceOf, refuse });
   }
 
-  #resolve(value: unknown, path: Path, describe: Describe): unknown {
+  #resolve(value: unknown, source: string | undefined, path: Path, describe: Describe): unknown {
+    const issue = findVariableIssue(source ?? '', path);
     const warning = findVariableWarning(value, path);
-    if (warning !== null) this.#warnings.add(() => describe(path, warning));
+    if (issue !== null) this.#issues.add(() => describe(path, issue));
+    else if (warning !== null) this.#warnings.add(() => describe(path, warning));
     const read = readSecret(value, path, this.environment);
     if (read === null) return value;
     if ('secret' in read) return read.secret;

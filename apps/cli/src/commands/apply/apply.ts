@@ -127,9 +127,9 @@ The file:
   schedule has exactNumbers: true next to its task.
 
 Secrets of push queues:
-  Only the form { env: NAME } reads a variable. \${NAME} stays as text, with a
-  warning. A push block without headers keeps the stored headers, and
-  headers: {} removes them.
+  Only the form { env: NAME } reads a variable. The command refuses \${NAME},
+  except in single quotes or in a payload. A push block without headers keeps
+  the stored headers, and headers: {} removes them.
 
   Without the scope admin for every queue, the command shows each secret as a
   change, and cannot check in advance whether a push URL is allowed. If your key

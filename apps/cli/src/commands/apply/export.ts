@@ -1,6 +1,7 @@
 import { JsonText } from '@spool/client';
 import {
   counted,
+  hasUnexpandedVariable,
   hiddenValue,
   isObject,
   type Queue,
@@ -13,6 +14,7 @@ import { readAll, subcommand } from '../../arguments.js';
 import { whenAllowed, withContext, type CommandContext } from '../../context.js';
 import { maxFileMiB, mebibyte } from '../../input/text.js';
 import { checkSize } from '../../input/yaml-limits.js';
+import { escapedJson } from '../../terminal.js';
 import { withoutDefaults } from './changes.js';
 import { describeUnknown, unknownOfQueue, unknownOfSchedule } from './later-settings.js';
 import { configurationOf } from '../queues/queues-apply.js';
@@ -51,10 +53,15 @@ export const toYaml = (value: unknown): string => {
     Scalar: (_key, scalar) => {
       // Without quotes it is a merge key.
       if (scalar.value === '<<') scalar.type = 'QUOTE_DOUBLE';
+      if (typeof scalar.value === 'string' && hasUnexpandedVariable(scalar.value))
+        scalar.type = 'QUOTE_SINGLE';
     },
   });
   return document.toString({ lineWidth: 0, blockQuote: false });
 };
+
+/** JSON has no single quotes, so an escape keeps a `${NAME}` from being refused. */
+export const toJson = (value: unknown): string => `${escapedJson(value, 2).replaceAll('${', '\\u0024{')}\n`;
 
 /** Counts the limit keys that have their own limits, by queue. */
 const countKeyLimits = async (context: CommandContext, names: readonly string[]) => {
@@ -102,12 +109,12 @@ const exportAll = async (context: CommandContext, names: readonly string[]): Pro
       schedules.map((schedule) => [schedule.name, scheduleEntry(settingsOf(schedule))]),
     ),
   };
-  const text = output.isJson ? JsonText.from(file).format(2) : toYaml(file);
+  const text = output.isJson ? toJson(file) : toYaml(file);
   if (Buffer.byteLength(text) > maxFileMiB * mebibyte || typeof checkSize(text) !== 'string')
     output.warning(
       'The file is past the limits of spool apply. Export a few queues at a time: spool export <queues...>',
     );
-  await (output.isJson ? output.document(file) : output.write(text));
+  await output.write(text);
 };
 
 const help = `

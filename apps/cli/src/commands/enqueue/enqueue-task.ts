@@ -1,15 +1,8 @@
 import type { NewTask } from '@spool/client';
-import {
-  isObject,
-  issueMessage,
-  newTask,
-  queueName,
-  redactionMark,
-  type NewTaskInput,
-} from '@spool/contracts';
+import { isObject, newTask, queueName, redactionMark, type NewTaskInput } from '@spool/contracts';
 import { everyNumber, hasMembers, jsonOf, noNumber, prepare, textOfPrepared } from '../../exact-numbers.js';
 import { parseJson, type ParsedJson } from '../../input/json.js';
-import { readMembers, wholeNumbersAsText } from '../../input/settings.js';
+import { readMembers, settingIssueMessage, wholeNumbersAsText } from '../../input/settings.js';
 import { lineAt } from '../../input/text.js';
 import { findLineEndIssue, oneLineAdvice, type InputItem } from './enqueue-input.js';
 
@@ -162,7 +155,7 @@ export const parseTask = (item: InputItem, format: ItemFormat): ValidTask | Inva
   const expiry = 'ttlMs' in own || 'expiresAt' in own ? { ttlMs: undefined, expiresAt: undefined } : {};
   const given = { ...defaults, ...expiry, ...own };
   const payload = own['payload'] === undefined ? undefined : prepare(own['payload']);
-  const checked = newTask.safeParse({ ...given, payload }, { error: issueMessage });
+  const checked = newTask.safeParse({ ...given, payload }, { error: settingIssueMessage });
   if (!checked.success || payload === undefined) {
     const [issue] = checked.error?.issues ?? [];
     const path = (issue?.path ?? []).map((part) => `/${String(part)}`).join('');

@@ -1,5 +1,5 @@
 import { SpoolProblem } from '@spool/client';
-import type { PushSecret, Queue } from '@spool/contracts';
+import { hasUnexpandedVariable, type PushSecret, type Queue } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import {
   durationArgument,
@@ -13,6 +13,7 @@ import {
 import { withContext, type CommandContext } from '../../context.js';
 import { CommandError, exitCodes, usageError } from '../../errors.js';
 import { numbersKeptBy, type NumberOptions } from '../../exact-numbers.js';
+import { unexpandedIssue } from '../../input/settings.js';
 import { decode, fileError, unreadableFile } from '../../input/text.js';
 import { formatDuration, formatError, formatTime, type ConfirmOptions, type Detail } from '../../terminal.js';
 import { openSource } from '../enqueue/enqueue-input.js';
@@ -58,6 +59,7 @@ const readLines = async ({ output }: CommandContext, file: string) => {
   }
   const lines = whole.split(/\r\n?|\n/).flatMap((text, index) => {
     const refuse = (issue: string) => fileError(name, index + 1, issue);
+    if (hasUnexpandedVariable(text)) throw refuse(unexpandedIssue);
     return text.trim() === '' ? [] : { text: text.trim(), refuse };
   });
   if (lines.length === 0) throw usageError(`${name} is empty.`);

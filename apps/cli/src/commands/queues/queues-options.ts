@@ -1,11 +1,25 @@
 import { isDeepStrictEqual } from 'node:util';
 import { SpoolProblem } from '@spool/client';
-import { isObject, type Queue, type QueueLimits, type QueuePatch } from '@spool/contracts';
+import {
+  durationRule,
+  hasUnexpandedVariable,
+  isObject,
+  type Queue,
+  type QueueLimits,
+  type QueuePatch,
+} from '@spool/contracts';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { durationArgument, numberArgument, wholeNumberArgument } from '../../arguments.js';
 import { usageError } from '../../errors.js';
 import { readJsonFile } from '../../input/json.js';
-import { readMembers, wholeNumbersAsText } from '../../input/settings.js';
+import {
+  isUnreadDuration,
+  type Path,
+  readMembers,
+  unexpandedIssue,
+  wholeNumbersAsText,
+} from '../../input/settings.js';
+import { fileError } from '../../input/text.js';
 
 export interface QueueOptions {
   readonly config?: string;
@@ -189,6 +203,8 @@ const configurationOf = (file: Settings, options: QueueOptions): QueuePatch => {
   const retention = {
     completedMs: options.keepCompleted,
     ...(options.keepDead === 'forever' ? { keepDead: true } : { deadMs: options.keepDead }),
+    // The option also wins over the `keepDead` of a file.
+    ...(typeof options.keepDead === 'number' && { keepDead: false }),
     cancelledMs: options.keepCancelled,
   };
   const settings = {
@@ -229,14 +245,22 @@ export const configure = async (
   if (file === undefined) return await send(configurationOf({}, options));
   const { value: written, lineOf } = await readJsonFile(file);
   if (!isObject(written)) throw usageError(`${file} must contain a JSON object.`);
-  const settings = readMembers(written, wholeNumbersAsText);
+  const resolve = (value: unknown, path: Path): unknown => {
+    if (typeof value !== 'string' || !hasUnexpandedVariable(value)) return value;
+    throw fileError(file, lineOf(path), `/${path.join('/')}: ${unexpandedIssue}`);
+  };
+  const settings = readMembers(written, { ...wholeNumbersAsText, resolve });
   const configuration = configurationOf(settings, options);
   return await send(configuration).catch((error: unknown) => {
     const issues = (error instanceof SpoolProblem ? error.errors : []).flatMap(({ path, message }) => {
       const parts = path.split('/').slice(1);
       const value = valueAt(settings, parts);
       const isOfFile = value !== undefined && isDeepStrictEqual(value, valueAt(configuration, parts));
-      return isOfFile ? [`${file}: line ${lineOf(parts)}: ${path}: ${message}`] : [];
+      return isOfFile
+        ? [
+            `${file}: line ${lineOf(parts)}: ${path}: ${isUnreadDuration(value, parts) ? durationRule : message}`,
+          ]
+        : [];
     });
     throw issues.length === 0 ? error : usageError(issues.join('\n'));
   });
