@@ -1,6 +1,7 @@
 import { limits } from '@spool/contracts';
 import { NotSerializableError } from './errors.js';
 import { isDataName } from './json-tokens.js';
+import { LoggableTask } from './loggable-task.js';
 
 type NeverJson =
   | bigint
@@ -67,6 +68,8 @@ const findLoss = (value: unknown, ancestors: object[]): Loss | null => {
   const name = builtInClassOf(value);
   if (name === 'Date' && Number.isNaN(Number(value)))
     return lost('is an invalid Date: send a valid one, or null');
+  // A task has its JSON for logs. As data, it would store its lease token, and make a lazy result look finished.
+  if (value instanceof LoggableTask) return lost('is the task of a handler: send its id or its payload');
   if (typeof value['toJSON'] === 'function') return null;
   if (name === 'Object' || name === 'Array') return findLossInMembers(value, ancestors);
   return lost(`is an instance of ${name}: send a plain object or an array`);

@@ -245,6 +245,13 @@ describe('A result that may be unstarted work', () => {
     expect(lines).toEqual([expect.stringContaining('type mail'), expect.stringContaining('type sms')]);
   });
 
+  it('is not stored with the task that it holds', async () => {
+    expect(await run({ handlers: (task) => ({ task }) })).toMatchObject({
+      state: 'COMPLETED',
+      resultError: expect.stringContaining('/result/task is the task of a handler'),
+    });
+  });
+
   it('does not count if middleware replaces it', async () => {
     const onRun = async (_task, next) => (await next())();
     expect(await run({ handlers: () => () => 7, onRun })).toMatchObject({ state: 'COMPLETED', result: 7 });

@@ -1,8 +1,8 @@
 import { defaultPriority, derivedIdempotencyKey, queueConfiguration, type LogLevel } from '@spool/contracts';
+import { LoggableTask } from '../loggable-task.js';
 import { silentLogger } from '../logger.js';
 import type { FollowUp } from '../tasks.js';
 import { FollowUps } from '../worker/follow-ups.js';
-import { LoggableTask } from '../worker/loggable-task.js';
 import type { WorkerTask } from '../worker/options.js';
 import { storedProgressOf } from '../worker/stored-values.js';
 

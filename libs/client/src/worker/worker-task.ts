@@ -1,7 +1,7 @@
+import { LoggableTask } from '../loggable-task.js';
 import { silentLogger, type Logger } from '../logger.js';
 import type { FollowUps } from './follow-ups.js';
 import type { HeldTask } from './held-task.js';
-import { LoggableTask } from './loggable-task.js';
 import { taskLogger } from './logging.js';
 import { isObservable, lastValueOf } from './observables.js';
 import type { WorkerTask } from './options.js';
