@@ -19,6 +19,7 @@ export interface SentTask {
   readonly maxAttempts?: number;
   readonly backoff?: Backoff;
   readonly dedupKey?: string;
+  readonly dedupMode?: 'replace' | 'debounce';
   readonly priority?: number;
   readonly limitKey?: string;
   readonly tags?: readonly string[];

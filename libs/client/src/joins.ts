@@ -2,7 +2,7 @@ import { routes } from '@spool/contracts';
 import type { CallOptions, QueryOf, Transport } from './transport.js';
 
 /**
- * Reads and deletes joins. A join enqueues a final task once all tasks of a batch have ended. To create a join, call
+ * Reads, closes and deletes joins. A join enqueues a final task once all tasks of a batch have ended. To create a join, call
  * `tasks.enqueueJoin`.
  */
 export class Joins {
@@ -21,6 +21,15 @@ export class Joins {
   /** Lists joins, newest first. */
   list(query: QueryOf<typeof routes.listJoins> = {}, options?: CallOptions) {
     return this.transport.call(routes.listJoins, { query }, options);
+  }
+
+  /**
+   * Enqueues the final task of a blocked join, although its tasks have not all completed. Returns the closed join.
+   *
+   * @throws {SpoolProblem} `conflict` if the join still has live tasks.
+   */
+  close(id: string, options?: CallOptions) {
+    return this.transport.call(routes.closeJoin, { params: { id } }, options);
   }
 
   /**

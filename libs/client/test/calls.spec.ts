@@ -49,6 +49,7 @@ const everyCall: Record<string, () => Promise<unknown>> = {
   explainJoin: () => client.joins.explain('3'),
   getJoin: () => client.joins.get('3'),
   listJoins: () => client.joins.list({ queue: 'orders', state: 'open' }),
+  closeJoin: () => client.joins.close('3'),
   deleteJoin: () => client.joins.delete('3'),
   listTasks: () => client.tasks.list({ state: 'ENQUEUED' }),
   getTask: () => client.tasks.get('12'),

@@ -91,15 +91,31 @@ describe('A join in memory', () => {
   });
 
   it.each([{ mode: 'discard' }, { mode: 'forward', queue: 'mail' }] as const)(
-    'does not wait for a dead task that is not in the DLQ, with %j',
+    'is blocked by a dead task that is not in the DLQ, with %j, until it is closed',
     async (deadLetter) => {
       await memory.client.queues.put('invoices', { maxAttempts: 1, deadLetter });
-      await open(['wrong'], { waitForDead: true });
+      const { id } = await open(['wrong'], { waitForDead: true });
+      await expect(memory.client.joins.close(id)).rejects.toMatchObject({ code: 'conflict' });
       await work(failWrong);
+      expect(await memory.client.joins.get(id)).toMatchObject({ blocked: true, abandoned: 1 });
+      expect(await memory.client.joins.close(id)).toEqual(await memory.client.joins.close(id));
       expect(finalCounts()).toEqual([counts({ dead: 1 })]);
       expect(memory.tasks('mail').filter(({ joinId }) => joinId !== undefined)).toEqual([]);
     },
   );
+
+  it('keeps its completed tasks while it is open, and for their retention after its end', async () => {
+    const { id, ids } = await open(['fine', 'deleted']);
+    await memory.client.tasks.delete(ids[1]);
+    await work(failWrong);
+    const countAfter = (days) => {
+      memory.advance(days * 86_400_000);
+      return memory.tasks('invoices').length;
+    };
+    expect([countAfter(3), finalCounts()]).toEqual([1, []]);
+    await memory.client.joins.close(id);
+    expect([countAfter(0.5), countAfter(0.5)]).toEqual([1, 0]);
+  });
 
   it('closes when its last lease lapses, and counts the delay of its final task from then', async () => {
     await open([1], { task: { ...summary, delayMs: 5_000 }, waitForDead: false });

@@ -18,6 +18,16 @@ export const join = z.object({
   state: joinState,
   waitForDead: z.boolean(),
   counts: joinCounts,
+  blocked: z
+    .literal(true)
+    .optional()
+    .describe('Present if the join has no live tasks, and stays open until an operator acts.'),
+  abandoned: z
+    .int()
+    .optional()
+    .describe(
+      'How many tasks keep the join open because they were cancelled, deleted before their end, forwarded or discarded. Absent if there are none.',
+    ),
   finalTask: z
     .object({ queue: queueName.nullable(), type: z.string().nullable(), threadId: z.string().nullable() })
     .describe(
@@ -85,6 +95,17 @@ export const joinRoutes = {
     params: joinParams,
     query: noMembers,
     responses: { 200: joinExplanation },
+  }),
+  closeJoin: route('POST', '/v1/joins/:id/close', {
+    permission: ['operate'],
+    action: 'join.close',
+    summary: 'Run the final task of a blocked join anyway',
+    description: paragraphs(
+      'Spool refuses the call with `conflict` while the join has live tasks. A join that is already closed stays as it is, so you can repeat the call.',
+    ),
+    params: joinParams,
+    query: noMembers,
+    responses: { 200: join },
   }),
   deleteJoin: route('DELETE', '/v1/joins/:id', {
     permission: ['operate', 'enqueue'],

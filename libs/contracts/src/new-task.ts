@@ -141,7 +141,7 @@ export const newTask = z
       'With `task`, the default, Spool refuses a repeated `dedupKey` that comes with a different payload, type or thread. With `key`, Spool compares only the key.',
     ),
     dedupMode: orUnset(dedupMode).describe(
-      'What a repeated `dedupKey` does to a task that has not started. `keep`, the default, changes nothing. `replace` sets the new payload. `debounce` sets the new payload and the new time. If the task has started, both enqueue a new task, and the older task is cancelled instead of being retried.',
+      'What a repeated `dedupKey` does to a task that has not started. `keep`, the default, changes nothing. `replace` sets the new payload. `debounce` sets the new payload and the new time. If the task has started, both enqueue a new task. The older task is then cancelled instead of being retried, and a restart by filter leaves it out.',
     ),
     maxDelayMs: orUnset(delayMs).describe(
       'With the `dedupMode` `debounce`, the task is due at the latest this long after its first enqueue. By default, repeated enqueues can delay it without end.',
@@ -196,7 +196,7 @@ export const followUp = z
   .omit(onlyInEnqueues)
   .extend({
     queue: orUnset(queueName).describe(
-      'The queue of the follow-up. The default is the queue of the completed task.',
+      'The queue of the follow-up. The default is the queue of the completed task. In that queue, the follow-up also has the `limitKey` of the completed task, unless it names another.',
     ),
     dedupMode: orUnset(
       z.literal('keep', 'A follow-up cannot replace or debounce a task. Leave "dedupMode" out.'),
@@ -236,7 +236,7 @@ export const newJoin = z.strictObject({
     z
       .boolean()
       .describe(
-        'With true, the final task also waits while a task of the join is in the dead letter queue. With false, a dead task counts as ended.',
+        'With true, the join closes by itself only if each task has completed, or was deleted while it was dead. With false, it closes when no task is live, however its tasks ended.',
       ),
     true,
   ),

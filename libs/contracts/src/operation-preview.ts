@@ -50,10 +50,12 @@ export const previewedThread = z.object({
 });
 export type PreviewedThread = z.infer<typeof previewedThread>;
 
-/** Why a subject would be left out: another operation has the dead task, or a release would skip a death. */
+/** Why a task or thread would be left out. */
 export const ineligibility = z.object({
   code: describedEnum('Why the operation would leave these tasks or threads out.', {
     in_another_operation: 'Another operation has selected the task and has not processed it yet.',
+    superseded:
+      'A newer task with the same `dedupKey` has superseded the task. To run it anyway, name it in `filter.ids`.',
     held_by_death:
       'A dead task holds the thread, and the action `release` does not end such holds. Use `retry`, `skip` or `drop`.',
   }),

@@ -339,6 +339,9 @@ export const operation = z.object({
   pendingIn: pendingOperations.describe(
     'The operations whose tasks this operation left out at its creation.',
   ),
+  superseded: count
+    .optional()
+    .describe('How many superseded tasks a `restart` or `restore` left out at its creation. Absent if none.'),
 });
 export type Operation = z.infer<typeof operation>;
 
@@ -355,6 +358,7 @@ export const operationFailureCode = describedEnum(
       'The task cannot move, because it has a thread and the two queues do not share their threads.',
     hold_changed:
       'Somebody added, replaced or ended the hold of the thread before the operation reached that thread.',
+    superseded: 'A newer task with the same `dedupKey` has superseded the task.',
     internal_error: 'Spool failed while it processed the item. The log of the service has the error.',
   },
 );
@@ -494,7 +498,9 @@ export const operationDetail = z.object({
   deadIds: z
     .array(taskId)
     .optional()
-    .describe('The present ids of the first 1,000 tasks of `current.dead`, in the order of the operation.'),
+    .describe(
+      'The present ids of the first 1,000 tasks of `current.dead`, in the order of the operation. Superseded tasks are left out, unless they hold their threads.',
+    ),
   otherDead: otherDeadTasks
     .optional()
     .describe(

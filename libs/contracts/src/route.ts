@@ -51,6 +51,7 @@ export const auditAction = z.enum([
   'schedule.trigger',
   'schedule.backfill',
   'schedule.delete',
+  'join.close',
   'join.delete',
   'operation.create',
   'operation.pause',

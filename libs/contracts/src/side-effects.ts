@@ -16,6 +16,9 @@ export const sideEffects = z.object({
     .optional()
     .describe('How many threads the deaths of the tasks in `expireBeforeDue` hold.'),
   leaveJoin: count.optional().describe('How many tasks their joins stop waiting for.'),
+  blockJoin: count
+    .optional()
+    .describe('How many tasks keep their joins from closing, because they end without completing.'),
   closedJoins: z
     .object({ count, sample: z.array(joinId) })
     .optional()
@@ -88,12 +91,21 @@ export const describeSideEffects = ({
   action,
   sideEffects: effects = {},
 }: ChangeWithSideEffects): string[] => {
-  const { expireBeforeDue: expiring, heldByExpiry, leaveJoin, closedJoins: closed, endedHolds } = effects;
+  const {
+    expireBeforeDue: expiring,
+    heldByExpiry,
+    leaveJoin,
+    blockJoin,
+    closedJoins: closed,
+    endedHolds,
+  } = effects;
   return [
     expiring &&
       `${counted(expiring.count, 'task')} will expire before the new time, and will not run: ${listed(expiring)}. A reschedule does not move the expiry.`,
     heldByExpiry && `${counted(heldByExpiry, 'thread')} will then be held by the death of an expired task.`,
     leaveJoin && `${counted(leaveJoin, 'task')} will count as removed in a join, which can then close.`,
+    blockJoin &&
+      `${counted(blockJoin, 'task')} will not complete, which blocks ${blockJoin === 1 ? 'its join' : 'their joins'}. A blocked join runs its final task only if you close it.`,
     closed &&
       `${counted(closed.count, 'join')} will close, and Spool will enqueue ${closed.count === 1 ? 'its final task: join' : 'their final tasks: joins'} ${listed(closed)}. You cannot undo that.`,
     endedHolds && `${counted(endedHolds, 'held thread')} will go on without the task that died.`,

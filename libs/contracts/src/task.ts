@@ -57,7 +57,7 @@ export const shownAttributes = {
     .string()
     .optional()
     .describe(
-      'A key that a handler can send to other systems, so that they recognise a repeated request. It stays the same through retries, restarts and forwards, unless a restart changes the payload, or an enqueue replaces the payload of a released task. It has at most 40 letters, digits and underscores, and is unrelated to the `Idempotency-Key` header of an enqueue.',
+      'A key that a handler can send to other systems, so that they recognise a repeated request. It stays the same through retries, restarts and forwards, unless a restart or an enqueue changes the payload. It has at most 40 letters, digits and underscores, and is unrelated to the `Idempotency-Key` header of an enqueue.',
     ),
   priority: z
     .int()
@@ -202,7 +202,7 @@ export const taskSummary = z.object({
   supersededBy: taskId
     .optional()
     .describe(
-      'Present if a newer task with the same `dedupKey` has taken the place of this task. It is the id of the newer task. This task is CANCELLED, or will be unless its attempt completes.',
+      'Present if a newer task with the same `dedupKey` has taken the place of this task. It is the id of the newer task. A live task is cancelled unless its attempt completes. A dead or cancelled task runs again only if you name its id, or if it holds its thread.',
     ),
   deadLetter: deadLetterRecord
     .optional()

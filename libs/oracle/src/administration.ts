@@ -19,6 +19,7 @@ export function deleteTasks(installation: Installation, ids: readonly number[], 
     const task = visibleTask(installation, id);
     if (task === undefined) return { id, status: 'error', code: 'task_not_found' };
     if (isLive(task) || task.state === 'DEAD') task.countsAs = 'removed';
+    if (task.state === 'DEAD') task.wasDeletedDead = true;
     task.state = 'DELETED';
     task.lease = null;
     return { id, status: 'ok' };

@@ -1,5 +1,6 @@
 import type { ItemResult } from './commands.js';
 import { headOf, type Installation, isEligible, isLive, queueNamed, type Task } from './installation.js';
+import { cancelHandedBack } from './superseding.js';
 
 /** The time by which a newly eligible task is ordered in its queue: now at the earliest if the queue is fair. */
 function eligibleTime(installation: Installation, task: Task, nowMs: number): number {
@@ -24,6 +25,7 @@ export function applyChange(
 
   const countBefore = installation.tasks.length;
   change();
+  cancelHandedBack(installation, nowMs);
   // F2: a follow-up arrives while its origin is still in progress, so it waits like any other member.
   for (const task of installation.tasks.slice(countBefore))
     if (task.followsFrom !== null && task.restartedFrom === null) timesBefore.set(task, null);

@@ -14,12 +14,14 @@ export interface NewTask {
   type?: string | null;
   payload?: unknown;
   dedupKey?: string;
+  /** The model expects one thread and one type for such a key, and no join. */
+  dedupMode?: 'replace' | 'debounce';
   priority?: number;
   limitKey?: string;
 }
 
 /** A task that a completion carries. */
-export interface FollowUp extends Omit<NewTask, 'queue'> {
+export interface FollowUp extends Omit<NewTask, 'queue' | 'dedupMode'> {
   queue?: string;
   /** Whether its key must not stand for a task with other content. */
   isCompared?: boolean;
@@ -80,13 +82,14 @@ export interface Dequeue {
  * A command to an installation. `lapse` ends the leases whose time has passed, `prune` deletes the tasks whose
  * retention has ended. `delete-dead` and `revert` are what operations do besides restarts: they delete tasks of the
  * DLQ, and undo restarts by their new ids. `report` is the settling part of an exchange. `close-join` enqueues the
- * final task of a join that is over, with the id that the service gave it. `expire` removes the expired tasks, or
+ * final task of a join that is over, or with `isForced` of one that is blocked, with the id that the service gave it.
+ * `expire` removes the expired tasks, or
  * those of them that it names.
  */
 export type Command =
   | { kind: 'enqueue'; tasks: readonly NewTask[] }
   | { kind: 'open-join'; tasks: readonly NewTask[]; join: Pick<Join, 'id' | 'waitsForDead' | 'finalTask'> }
-  | { kind: 'close-join'; id: number; taskId?: number }
+  | { kind: 'close-join'; id: number; taskId?: number; isForced?: boolean }
   | { kind: 'delete-join'; id: number }
   | ({ kind: 'dequeue' } & Dequeue)
   | { kind: 'complete'; items: readonly Completion[] }
@@ -114,7 +117,7 @@ export interface Accepted {
   token?: number;
   attempt?: number;
   leaseExpiresAtMs?: number;
-  outcome?: 'retrying' | 'dead';
+  outcome?: 'retrying' | 'dead' | 'cancelled';
   scheduledAtMs?: number;
   newId?: number;
   promoted?: number;

@@ -2,7 +2,7 @@ import { deleteTasks } from './administration.js';
 import { applyChange, applyItems, arrive } from './changes.js';
 import type { ItemResult } from './commands.js';
 import { firstTokenOfDead, inOrderOfFirstRuns } from './first-runs.js';
-import { endHold, holdAfterDeath } from './holds.js';
+import { blocksThread, endHold, holdAfterDeath } from './holds.js';
 import { type Installation, openJoinOf, visibleTask } from './installation.js';
 
 /** R9: a dead task becomes a new arrival, once, and keeps what it was sent with. A time before now becomes now. */
@@ -34,7 +34,12 @@ export function restart(
         followsFrom: dead.followsFrom,
         joinId: openJoinOf(installation, dead)?.id ?? null,
       });
+      const { supersededBy } = dead;
+      if (supersededBy !== undefined) restarted.outdatedBy = supersededBy;
       if (installation.holds.some(({ deadId }) => deadId === id)) {
+        // D5: the newer task would pass a retry that does not block the thread.
+        if (supersededBy !== undefined && !blocksThread(installation, dead))
+          restarted.supersededBy = supersededBy;
         restarted.isPinned = true;
         if (restarted.scheduledAtMs === nowMs) restarted.scheduledAtMs = Math.min(dead.scheduledAtMs, nowMs);
         endHold(installation, thread);
@@ -64,6 +69,7 @@ export function revert(installation: Installation, newIds: readonly number[], no
     restarted.state = 'DELETED';
     if (restarted.isPinned) holdAfterDeath(installation, dead);
     dead.state = 'DEAD';
+    if (restarted.supersededBy !== undefined) dead.supersededBy = restarted.supersededBy;
     dead.countsAs = 'dead';
     dead.replacedBy = null;
     if (dead.failures.length === 0) dead.firstToken = null;

@@ -1,6 +1,7 @@
 import { applyChange, arrive } from './changes.js';
 import type { Accepted, NewTask } from './commands.js';
 import { type Installation, queueNamed, type Task } from './installation.js';
+import { isReplaceable, isWaiting, olderTaskOf, vacate } from './superseding.js';
 
 /** The name of a thread with its scope, so that equal ids in two scopes differ. */
 export function threadName(
@@ -41,15 +42,38 @@ export function differsFromFirst(installation: Installation, item: NewTask, nowM
   return known !== undefined && known.content !== contentOf(item);
 }
 
-/** Opens the window of a task's key, if it has one. */
-function openWindow(installation: Installation, item: NewTask, taskId: number, nowMs: number): void {
+/** Opens the window of a task's key, if it has one. With a dedup mode, it counts from when the task is due (D1). */
+function openWindow(installation: Installation, item: NewTask, task: Task, nowMs: number): void {
   const { queue, dedupKey } = item;
   const { dedupWindowMs } = queueNamed(installation, queue);
   if (dedupKey === undefined || dedupWindowMs === 0) return;
+  const isKept = item.dedupMode !== undefined;
+  const expiresAtMs = Math.max(nowMs, isKept ? task.scheduledAtMs : 0) + dedupWindowMs;
   installation.dedupKeys = [
     ...installation.dedupKeys.filter((one) => one.queue !== queue || one.key !== dedupKey),
-    { queue, key: dedupKey, taskId, content: contentOf(item), expiresAtMs: nowMs + dedupWindowMs },
+    { queue, key: dedupKey, taskId: task.id, content: contentOf(item), isKept, expiresAtMs },
   ];
+}
+
+function expiryOf(
+  installation: Installation,
+  item: NewTask,
+  scheduledAtMs: number,
+  nowMs: number,
+): number | null {
+  const { ttlMs = queueNamed(installation, item.queue).ttlMs } = item;
+  return item.expiresAtMs ?? (ttlMs === null ? null : Math.max(nowMs, scheduledAtMs) + ttlMs);
+}
+
+/** D1: gives a task that has not started the payload and the expiry of an enqueue, and with `debounce` its time. */
+function replace(installation: Installation, task: Task, item: NewTask, nowMs: number): Accepted {
+  task.payload = item.payload ?? null;
+  if (item.dedupMode === 'debounce') task.scheduledAtMs = item.scheduledAtMs ?? nowMs;
+  const expiresAtMs = expiryOf(installation, item, task.scheduledAtMs, nowMs);
+  if (expiresAtMs === null) delete task.expiresAtMs;
+  else task.expiresAtMs = expiresAtMs;
+  openWindow(installation, item, task, nowMs);
+  return { id: task.id, status: 'ok', deduplicated: true };
 }
 
 /** Adds a task as part of a change. The result has its id and time, or the id of the first task of its key. */
@@ -59,15 +83,21 @@ export function admit(
   nowMs: number,
   links: Partial<Task> = {},
 ): Accepted {
-  const first = openKey(installation, item, nowMs);
+  const first = item.dedupMode === undefined ? openKey(installation, item, nowMs) : undefined;
   if (first !== undefined) return { id: first.taskId, status: 'ok', deduplicated: true };
   const queue = queueNamed(installation, item.queue);
   const thread = threadName(installation, item.queue, item.threadId);
-  const scheduledAtMs = item.scheduledAtMs ?? timeOfArrival(installation, thread, nowMs);
   const { id = installation.nextId, maxAttempts = queue.maxAttempts, backoff = null } = item;
-  const { ttlMs = queue.ttlMs } = item;
-  const expiresAtMs = item.expiresAtMs ?? (ttlMs === null ? null : Math.max(nowMs, scheduledAtMs) + ttlMs);
-  arrive(installation, {
+  const older = olderTaskOf(installation, item, { thread, nowMs });
+  if (older !== undefined && isReplaceable(installation, older))
+    return replace(installation, older, item, nowMs);
+  if (older !== undefined)
+    Object.assign(older, { supersededBy: id, passesPlace: item.dedupMode === 'replace' });
+  const place =
+    older !== undefined && isWaiting(installation, older) ? vacate(installation, older, nowMs) : undefined;
+  const { scheduledAtMs = timeOfArrival(installation, thread, nowMs) } = { ...item, ...place };
+  const expiresAtMs = expiryOf(installation, item, scheduledAtMs, nowMs);
+  const task = arrive(installation, {
     id,
     queue: item.queue,
     thread,
@@ -79,9 +109,10 @@ export function admit(
     maxAttempts,
     backoff,
     ...(expiresAtMs !== null && { expiresAtMs }),
+    ...place,
     ...links,
   });
-  openWindow(installation, item, id, nowMs);
+  openWindow(installation, item, task, nowMs);
   return { id, status: 'ok', scheduledAtMs };
 }
 

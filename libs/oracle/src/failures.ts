@@ -2,6 +2,7 @@ import { arrive } from './changes.js';
 import type { Failure } from './commands.js';
 import { blocksThread, holdAfterDeath } from './holds.js';
 import { type Backoff, holdsThread, type Installation, queueNamed, type Task } from './installation.js';
+import { cancelSuperseded } from './superseding.js';
 
 /** The delay after a failed attempt, without jitter: at most `maxMs`, never negative. */
 export function backoffMs(backoff: Backoff, attempt: number): number {
@@ -19,6 +20,7 @@ export function retryDelayMs(installation: Installation, task: Task): number {
 export function die(installation: Installation, task: Task, nowMs: number): void {
   const { deadLetter: policy, retention } = queueNamed(installation, task.queue);
   task.countsAs = 'dead';
+  if (task.outdatedBy !== undefined) task.supersededBy = task.outdatedBy;
   task.endedAtMs = nowMs;
   task.retainedFromMs = nowMs;
   holdAfterDeath(installation, task);
@@ -46,17 +48,21 @@ export function die(installation: Installation, task: Task, nowMs: number): void
   }
 }
 
-/** R5, R6: a failed attempt is retried at now + backoff while attempts are left, else the task is dead. */
+/** R5, R6: a failed attempt is retried at now + backoff while attempts are left, else the task is dead. A superseded task is cancelled (D2). */
 export function failAttempt(
   installation: Installation,
   task: Task,
   failure: Failure,
   nowMs: number,
-): { outcome: 'retrying' | 'dead'; scheduledAtMs?: number } {
+): { outcome: 'retrying' | 'dead' | 'cancelled'; scheduledAtMs?: number } {
   const errorType = failure.errorType ?? 'Error';
   delete task.lapsesInRow;
   task.firstToken ??= failure.token;
   task.failures = [...task.failures, { attempt: task.attempt, errorType, endedAtMs: nowMs }];
+  if (task.supersededBy !== undefined) {
+    cancelSuperseded(installation, task, nowMs);
+    return { outcome: 'cancelled' };
+  }
   if (failure.retryable === false || task.attempt >= task.maxAttempts) {
     die(installation, task, nowMs);
     return { outcome: 'dead' };

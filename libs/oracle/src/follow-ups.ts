@@ -53,8 +53,8 @@ export function admitFollowUps(
   nowMs: number,
 ): number[] {
   const links = { followsFrom: origin.id, joinId: origin.joinId };
-  return followUps.map(
-    (followUp) =>
-      admit(installation, { queue: origin.queue, ...followUp }, followUp.arrivedAtMs ?? nowMs, links).id,
-  );
+  return followUps.map(({ queue = origin.queue, arrivedAtMs = nowMs, ...followUp }) => {
+    const inherited = queue === origin.queue && origin.limitKey !== null && { limitKey: origin.limitKey };
+    return admit(installation, { queue, ...inherited, ...followUp }, arrivedAtMs, links).id;
+  });
 }

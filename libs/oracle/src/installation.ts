@@ -66,7 +66,7 @@ export interface Lease {
 /** The outcome of a worker's complete or fail. */
 export interface Settlement {
   token: number;
-  outcome: 'completed' | 'retrying' | 'dead';
+  outcome: 'completed' | 'retrying' | 'dead' | 'cancelled';
 }
 
 /** A task, from its arrival on; it stays in the model after its end. */
@@ -93,6 +93,13 @@ export interface Task {
   isPinned?: true;
   /** Set once a lease has lapsed that had it and other members (A6). */
   isPossiblyRun?: true;
+  /** The newer task of its dedup key (D2, D5), and whether that came with `replace`. */
+  supersededBy?: number;
+  passesPlace?: boolean;
+  /** The task that had superseded the dead task of which it is the restart. It counts again if this task dies. */
+  outdatedBy?: number;
+  /** Set if it was deleted while it was dead (J3). */
+  wasDeletedDead?: true;
   /** How many of its last leases lapsed one after another (R33); undefined for none. */
   lapsesInRow?: number;
   attempt: number;
@@ -133,6 +140,8 @@ interface DedupKey {
   taskId: number;
   /** The thread, type and payload of that task at its enqueue. */
   content: string;
+  /** Whether `replace` and `debounce` still find the task after the window. */
+  isKept: boolean;
   expiresAtMs: number;
 }
 
@@ -145,8 +154,8 @@ export interface Join {
   state: 'open' | 'closed' | 'deleted';
   waitsForDead: boolean;
   finalTask: { queue: string; threadId: string | null; payload?: unknown };
-  /** Its counts and its final task, once it is closed. */
-  end: { counts: JoinCounts; taskId: number } | null;
+  /** Its counts, its final task and the time, once it is closed. */
+  end: { counts: JoinCounts; taskId: number; atMs: number } | null;
 }
 
 /** The pause and the own slots of a limit key (L10, L11). Ends and rates depend on time, so the prover judges them. */
@@ -251,13 +260,15 @@ export function holdsThread({ holds }: Installation, { id }: Task): boolean {
   return holds.some(({ deadId }) => deadId === id);
 }
 
-/** The time at which the retention of a task ends; null while it has not ended, is gone, is awaited (J3), or holds its thread. */
+/** The time at which the retention of a task ends; null while it has not ended, is gone, is awaited (J3, J5), or holds its thread. */
 export function retentionEndMs(installation: Installation, task: Task): number | null {
   const { completedMs, deadMs } = queueNamed(installation, task.queue).retention;
   if (task.retainedFromMs === null || task.state === 'DELETED' || task.state === 'DISCARDED') return null;
   if (task.state === 'DEAD' && openJoinOf(installation, task)?.waitsForDead === true) return null;
   if (task.state === 'DEAD' && holdsThread(installation, task)) return null;
-  return task.retainedFromMs + (task.state === 'COMPLETED' ? completedMs : deadMs);
+  if (task.state !== 'COMPLETED') return task.retainedFromMs + deadMs;
+  const join = installation.joins.find(({ id }) => id === task.joinId);
+  return join?.state === 'open' ? null : Math.max(task.retainedFromMs, join?.end?.atMs ?? 0) + completedMs;
 }
 
 type Phase = 'paused' | 'waiting' | 'backoff' | 'scheduled' | 'ready';

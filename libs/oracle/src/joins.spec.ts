@@ -54,6 +54,13 @@ const scenarios: readonly [title: string, table: string, counts: Partial<JoinCou
     { removed: 1 },
   ],
   [
+    'J3: a task that was deleted before it ran blocks the join',
+    `0 | open-join T waiting | 1@0     | T 1@0
+     1 | delete 1            | 1 ok    | nothing
+     2 | close-join          | nothing | nothing`,
+    { removed: 1 },
+  ],
+  [
     'J4: a duplicate refuses a batch, and does not join as a follow-up',
     `0 | enqueue U at 9 key k          | 1@9              | U 1@9
      0 | open-join T,U key k           | 1 dedup_conflict | U 1@9

@@ -1,6 +1,13 @@
 import type { Command, ItemResult } from './commands.js';
 import { enqueue } from './enqueue.js';
-import { copyInstallation, type Installation, isLive, type Join, type JoinCounts } from './installation.js';
+import {
+  copyInstallation,
+  type Installation,
+  isLive,
+  type Join,
+  type JoinCounts,
+  type Task,
+} from './installation.js';
 
 /** J2, J3: the counts of a join, which stay as they were when it closed. */
 export function countsOf(installation: Installation, join: Join): JoinCounts {
@@ -13,12 +20,17 @@ export function countsOf(installation: Installation, join: Join): JoinCounts {
   return counts;
 }
 
-/** J2, J3: whether the final task of a join is due. */
+/** J2, J3: whether the final task of a join is due. A restarted task is counted by its restart. */
 export function isOver(installation: Installation, { id, state, waitsForDead }: Join): boolean {
-  const awaited = installation.tasks.filter(
-    (task) => task.joinId === id && (isLive(task) || (waitsForDead && task.state === 'DEAD')),
-  );
-  return state === 'open' && awaited.length === 0;
+  const isDone = (task: Task): boolean =>
+    !isLive(task) &&
+    (!waitsForDead || task.wasDeletedDead === true || [null, 'completed'].includes(task.countsAs));
+  return state === 'open' && installation.tasks.filter(({ joinId }) => joinId === id).every(isDone);
+}
+
+/** J3: whether a join stays open until an operator acts. */
+export function isBlocked(installation: Installation, join: Join): boolean {
+  return join.state === 'open' && countsOf(installation, join).live === 0 && !isOver(installation, join);
 }
 
 /** J1, J4: enqueues a batch with its join, unless one of its tasks is a duplicate. */
@@ -33,15 +45,15 @@ export function openJoin(
   return enqueue(installation, tasks, nowMs, { joinId: join.id });
 }
 
-/** J2: enqueues the final task of a join that is over, and of no other. */
+/** J2: enqueues the final task of a join that is over, or of a blocked join that an operator closes (J3). */
 export function closeJoin(
   installation: Installation,
-  { id, taskId = installation.nextId }: Extract<Command, { kind: 'close-join' }>,
+  { id, taskId = installation.nextId, isForced = false }: Extract<Command, { kind: 'close-join' }>,
   nowMs: number,
 ): ItemResult[] {
   const join = installation.joins.find((one) => one.id === id);
-  if (join === undefined || !isOver(installation, join)) return [];
-  join.end = { counts: countsOf(installation, join), taskId };
+  if (join === undefined || !(isForced ? isBlocked : isOver)(installation, join)) return [];
+  join.end = { counts: countsOf(installation, join), taskId, atMs: nowMs };
   join.state = 'closed';
   return enqueue(installation, [{ ...join.finalTask, id: taskId }], nowMs);
 }

@@ -6,6 +6,7 @@ import { blocksThread } from './holds.js';
 import { type Installation, type Lease, queueNamed, type Task } from './installation.js';
 import { expiry, proveLease } from './leases.js';
 import { type HeldTask, holderOf, isInOrder, lineOf, passLease, standingMembers } from './reservation.js';
+import { cancelSuperseded } from './superseding.js';
 
 /** Applies the reports of a call (A3) item by item, so that the second of two equal items is refused. */
 export function report(
@@ -73,6 +74,7 @@ function applyItem(
         installation,
         task,
         item.delayMs === undefined ? task.scheduledAtMs : nowMs + item.delayMs,
+        nowMs,
       );
     case 'running':
       if (item.handBack === true) delete lease.reservation;
@@ -90,8 +92,17 @@ function extend(installation: Installation, { task, lease }: HeldTask, nowMs: nu
   );
 }
 
-/** Makes a task ENQUEUED again. Its dequeue is not counted (R11). */
-function release(installation: Installation, task: Task, scheduledAtMs: number): { scheduledAtMs: number } {
+/** Makes a task ENQUEUED again. Its dequeue is not counted (R11). A superseded task is cancelled (D2). */
+function release(
+  installation: Installation,
+  task: Task,
+  scheduledAtMs: number,
+  nowMs: number,
+): Partial<Accepted> {
+  if (task.supersededBy !== undefined) {
+    cancelSuperseded(installation, task, nowMs);
+    return { outcome: 'cancelled', scheduledAtMs: task.scheduledAtMs };
+  }
   task.state = 'ENQUEUED';
   task.attempt -= 1;
   if (blocksThread(installation, task)) task.isPinned = true;
@@ -108,6 +119,7 @@ function complete(
   const { completedMs } = queueNamed(installation, task.queue).retention;
   task.state = completedMs === 0 ? 'DISCARDED' : 'COMPLETED';
   task.countsAs = 'completed';
+  delete task.supersededBy;
   task.endedAtMs = nowMs;
   task.retainedFromMs = nowMs;
   if (result !== undefined) task.result = result;
@@ -135,6 +147,6 @@ export function lapse(installation: Installation, nowMs: number): ItemResult[] {
       member.isPossiblyRun = true;
       member.lapsesInRow = (member.lapsesInRow ?? 0) + 1;
     }
-    return { id, status: 'ok', ...release(installation, task, task.scheduledAtMs) };
+    return { id, status: 'ok', ...release(installation, task, task.scheduledAtMs, nowMs) };
   });
 }

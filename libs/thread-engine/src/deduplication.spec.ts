@@ -1,11 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import {
-  debouncedAtMs,
-  decideReplacement,
-  decideSuperseding,
-  deduplicate,
-  type DedupRequest,
-} from './deduplication.js';
+import { debouncedAtMs, deduplicate, type DedupRequest } from './deduplication.js';
 
 describe('The tasks of a request', () => {
   const fresh = (index: number) => ({ kind: 'new', index });
@@ -35,19 +29,21 @@ describe('The tasks of a request', () => {
     expect(deduplicate(requests, new Map(Object.entries(knownTasks)))).toEqual(tasks);
   });
 
+  it('with replacing tasks, which change what later tasks are compared with', () => {
+    const replacing = (text: string) => ({ ...request(text), isReplacing: true });
+    const requests = [request('a'), replacing('a=2'), request('a=2'), replacing('a=3'), request('a=2')];
+    expect(deduplicate(requests, new Map([['a', first('7')]]))).toEqual([
+      known('7'),
+      fresh(0),
+      repeated(0),
+      repeated(0),
+      conflict('a', null),
+    ]);
+  });
+
   it('with keys that alone decide', () => {
     const requests = [request('a=other', true), request('b'), request('b=other', true)];
     expect(deduplicate(requests, new Map([['a', first('7')]]))).toEqual([known('7'), fresh(0), repeated(0)]);
-  });
-});
-
-describe('A replaced task', () => {
-  it.each([
-    ['keeps its time', 0, null, 10],
-    ['gets the time of a debounce', 0, 20, 20],
-    ['stays as it is once it has started', 1, 20, null],
-  ])('%s', (_, attempt, debouncedToMs, expected) => {
-    expect(decideReplacement({ attempt, scheduledAtMs: 10 }, debouncedToMs)).toBe(expected);
   });
 });
 
@@ -59,18 +55,5 @@ describe('debouncedAtMs', () => {
     [0, 100],
   ])('with the longest delay %s gives %i', (maxDelayMs, dueAtMs) => {
     expect(debouncedAtMs({ requestedAtMs: 900, firstEnqueuedAtMs: 100, maxDelayMs })).toBe(dueAtMs);
-  });
-});
-
-describe('decideSuperseding', () => {
-  it.each([
-    [{}, 'cancel'],
-    [{ isWithWorker: true }, 'mark'],
-    [{ isSameWork: false }, 'leave'],
-    [{ isInJoin: true, isWithWorker: true }, 'leave'],
-  ])('for an older task with %j is %s', (older, decision) => {
-    expect(decideSuperseding({ isSameWork: true, isInJoin: false, isWithWorker: false, ...older })).toBe(
-      decision,
-    );
   });
 });

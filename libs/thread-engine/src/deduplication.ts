@@ -5,6 +5,8 @@ export interface DedupRequest {
   readonly digest: string;
   /** Whether a task with a known key counts as a duplicate even if its content differs. */
   readonly isKeyEnough: boolean;
+  /** Whether the task replaces the task of its key, as the modes `replace` and `debounce` do. */
+  readonly isReplacing?: boolean;
 }
 
 /** The task that first used a dedup key, while the key's dedup window is open. */
@@ -28,6 +30,9 @@ export type DeduplicatedTask =
 /**
  * Classifies each task of a request as new, a duplicate or a conflict. `requests` has one entry per task, which is null
  * if the task has no dedup key. `known` maps each key with an open dedup window to the task that first used it.
+ *
+ * The first replacing task of a key counts as new, because the caller has yet to find out what it does to the known
+ * task. Each later task is compared with the content that its key has by then, as if it came in a call of its own.
  */
 export const deduplicate = (
   requests: readonly (DedupRequest | null)[],
@@ -37,14 +42,15 @@ export const deduplicate = (
   let newTasks = 0;
   return requests.map((request): DeduplicatedTask => {
     if (request !== null) {
-      const { key, digest, isKeyEnough } = request;
-      const first = known.get(key) ?? firstOfKey.get(key);
+      const { key, digest, isKeyEnough, isReplacing = false } = request;
+      const first = firstOfKey.get(key) ?? (isReplacing ? undefined : known.get(key));
       if (first !== undefined) {
-        const isSame = isKeyEnough || first.digest === null || first.digest === digest;
+        const isSame = isKeyEnough || isReplacing || first.digest === null || first.digest === digest;
         if ('taskId' in first)
           return isSame
             ? { kind: 'known', taskId: first.taskId }
             : { kind: 'conflict', key, taskId: first.taskId };
+        if (isReplacing) firstOfKey.set(key, { index: first.index, digest });
         return isSame ? { kind: 'repeated', index: first.index } : { kind: 'conflict', key, taskId: null };
       }
       firstOfKey.set(key, { index: newTasks, digest });
@@ -53,24 +59,6 @@ export const deduplicate = (
     return { kind: 'new', index: newTasks - 1 };
   });
 };
-
-/** A live task that a later enqueue with the same dedup key wants to replace. */
-export interface ReplacedTask {
-  readonly attempt: number;
-  readonly scheduledAtMs: number;
-  /** Whether a worker has reserved the task, or may have run it before a crash. Both count as started (A1, A6). */
-  readonly mayHaveRun?: boolean;
-}
-
-/**
- * Returns the time at which a replaced task is due: `debouncedToMs`, or else its old time. Returns null if the task has
- * started, even if it now waits for a retry. Its idempotency key may be spent, so it is not replaced, and the enqueue
- * creates a separate task.
- */
-export const decideReplacement = (
-  { attempt, scheduledAtMs, mayHaveRun = false }: ReplacedTask,
-  debouncedToMs: number | null,
-): number | null => (attempt > 0 || mayHaveRun ? null : (debouncedToMs ?? scheduledAtMs));
 
 /** The times of a debounced task. */
 export interface Debounce {
@@ -86,26 +74,3 @@ export const debouncedAtMs = ({
   firstEnqueuedAtMs,
   maxDelayMs = Infinity,
 }: Debounce): number => Math.min(requestedAtMs, firstEnqueuedAtMs + maxDelayMs);
-
-/** A live task whose dedup key a newer task is about to take. */
-export interface OlderTask {
-  /** Whether both tasks have the same type and the same thread. */
-  readonly isSameWork: boolean;
-  readonly isInJoin: boolean;
-  /** Whether a worker is running the task, or has reserved it. */
-  readonly isWithWorker: boolean;
-}
-
-/**
- * Decides what a newer task does to the older task, which must not write its older data afterwards. A waiting task is
- * cancelled. A task that is with a worker is marked, and is cancelled if its attempt does not complete. A join counts
- * on the work of each of its tasks, so they stay.
- */
-export const decideSuperseding = ({
-  isSameWork,
-  isInJoin,
-  isWithWorker,
-}: OlderTask): 'cancel' | 'mark' | 'leave' => {
-  if (!isSameWork || isInJoin) return 'leave';
-  return isWithWorker ? 'mark' : 'cancel';
-};

@@ -23,6 +23,7 @@ export * from './restart-order.js';
 export * from './ring.js';
 export * from './room.js';
 export * from './stuck.js';
+export * from './superseding.js';
 export * from './thread.js';
 export * from './short-polls.js';
 export * from './turns.js';

@@ -8,6 +8,7 @@ export interface JoinRecord {
   /** The number of its tasks with all follow-ups, and of those that the operator deletes. */
   readonly size: number;
   readonly removed: number;
+  readonly wasClosedByOperator: boolean;
   /** The COMPLETED tasks that show its id. */
   readonly completed: number;
   /** When the last dequeue was sent that handed out a task with its id. */
@@ -37,6 +38,8 @@ const violationOf = (join: JoinRecord): [rule: string, text: string] | null => {
   if (counts.live > 0 || counts.completed + counts.dead + counts.removed < size)
     return ['J1', `ended early, with ${textOf(counts)} of ${size} tasks`];
   if (waitsForDead && counts.dead > 0) return ['J3', `did not wait for its dead tasks: ${textOf(counts)}`];
+  if (waitsForDead && counts.removed > 0 && !join.wasClosedByOperator)
+    return ['J3', `closed by itself without a deleted task: ${textOf(counts)}`];
   const wanted = textOf({ live: 0, completed, dead: size - completed - removed, removed });
   if (textOf(counts) !== wanted) return ['J3', `ended with ${textOf(counts)} instead of ${wanted}`];
   return shown.taskId === final.id && textOf(shown.counts) === wanted

@@ -309,6 +309,14 @@ export const featureControls: readonly Control[] = [
     needsMinutes: true,
   },
   {
+    name: 'a join closes although a task was deleted before it ran',
+    layers: wrongEngine('join.js', 'countAbandoned(join) <= 0', 'true'),
+    reason: /^J3: .* closed by itself without a deleted task/,
+    trouble: 'none',
+    workload: 'joins',
+    needsMinutes: true,
+  },
+  {
     name: 'a join does not wait for its dead tasks',
     layers: wrongEngine('join.js', '(!waitsForDead || inDlq === 0)', 'true'),
     reason: /^J3: .* did not wait for its dead tasks/,
@@ -435,7 +443,7 @@ export const featureControls: readonly Control[] = [
   },
   {
     name: 'a superseded task is retried after the newer task',
-    layers: wrongEngine('deduplication.js', "isWithWorker ? 'mark' : 'cancel'", "'leave'"),
+    layers: wrongEngine('superseding.js', "state === 'waiting' ? 'cancel' : 'mark'", "'leave'"),
     reason: /^versions: .* after version/,
     trouble: 'none',
     workload: 'outbox',

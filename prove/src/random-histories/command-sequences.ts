@@ -7,8 +7,12 @@ import {
   choice,
   claimOf,
   clockStep,
+  closeJoin,
+  dedupMode,
   deleteJoin,
   deletion,
+  edit,
+  editOf,
   enqueue,
   enqueueExpiring,
   failureOf,
@@ -25,6 +29,7 @@ import {
   reschedule,
   retryQueue,
   timeAfter,
+  undo,
   usualCommands,
   withFollowUps,
 } from './random-commands.js';
@@ -202,7 +207,52 @@ const hotThread = fc
     ];
   });
 
-const historyOf = (...commands: fc.WeightedArbitrary<RandomCommand>[]): fc.Arbitrary<RandomCommand[]> => {
+/** The versions of one record run, fail, die and are restarted, with other tasks in their thread (D2, D5). */
+const versions = fc
+  .record({
+    thread: choice,
+    mode: dedupMode,
+    retryOrder: fc.constantFrom('compete', 'block'),
+    onDeath: fc.constantFrom('advance', 'hold'),
+  })
+  .chain(({ thread, mode, ...change }) => {
+    const failure = { retryAfterMs: dayMs, errorType: null };
+    const inThread = (world: ModelWorld): SentTask => ({
+      marker: newMarker(),
+      threadId: world.thread(thread),
+    });
+    const step = fc.oneof(
+      { weight: 4, arbitrary: fc.constantFrom(editOf(thread, mode), dequeueFour(0)) },
+      { weight: 3, arbitrary: fc.boolean().map((retryable) => failAll({ ...failure, retryable })) },
+      { weight: 2, arbitrary: fc.constant(restartAll(0)) },
+      { weight: 1, arbitrary: fc.oneof(undo, report) },
+      {
+        weight: 2,
+        arbitrary: fc.constantFrom<RandomCommand>(
+          {
+            name: 'enqueue 1',
+            toAction: (world) => call({ queue: world.queue(0), sent: [inThread(world)] }),
+          },
+          {
+            name: 'reserve',
+            toAction: (world) => call({ queue: world.queue(0), claim: { ...claimOf(4, 7), lookahead: 9 } }),
+          },
+        ),
+      },
+    );
+    const configure: RandomCommand = {
+      name: 'configure the order',
+      toAction: (world) => ({ kind: 'configure', queue: world.queue(0), change }),
+    };
+    return fc
+      .array(step, { minLength: 6, maxLength: 12 })
+      .map((steps) => [configure, editOf(thread, mode), dequeueFour(0), ...steps]);
+  });
+
+const historyOf = (
+  commands: readonly fc.WeightedArbitrary<RandomCommand>[],
+  ...sequences: fc.WeightedArbitrary<RandomCommand[]>[]
+): fc.Arbitrary<RandomCommand[]> => {
   const one = fc.oneof(...commands).map((command) => [command]);
   const parts = fc.oneof(
     { weight: 40, arbitrary: one },
@@ -212,17 +262,23 @@ const historyOf = (...commands: fc.WeightedArbitrary<RandomCommand>[]): fc.Arbit
     { weight: 2, arbitrary: overtakenRetry },
     { weight: 2, arbitrary: hotThread },
     { weight: 1, arbitrary: backlogOfRetries },
+    ...sequences,
   );
   return fc.array(parts, { minLength: 1, maxLength: 40, size: 'max' }).map((history) => history.flat());
 };
 
 /** Random sequences of commands. */
 export const randomHistory = historyOf(
-  ...usualCommands,
-  { weight: 4, arbitrary: openJoin },
-  { weight: 1, arbitrary: deleteJoin },
-  { weight: 3, arbitrary: enqueueExpiring },
+  [
+    ...usualCommands,
+    { weight: 4, arbitrary: openJoin },
+    { weight: 1, arbitrary: deleteJoin },
+    { weight: 2, arbitrary: closeJoin },
+    { weight: 3, arbitrary: enqueueExpiring },
+    { weight: 3, arbitrary: edit },
+  ],
+  { weight: 3, arbitrary: versions },
 );
 
-/** The same without joins and expiry, in between which the database's clock is stepped. */
-export const steppedHistory = historyOf(...usualCommands, { weight: 5, arbitrary: clockStep });
+/** The same without joins, expiry and versions, in between which the database's clock is stepped. */
+export const steppedHistory = historyOf([...usualCommands, { weight: 5, arbitrary: clockStep }]);

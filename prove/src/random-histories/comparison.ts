@@ -597,6 +597,8 @@ const expectedFields = (model: Model, task: Task): Readonly<Record<string, strin
     restartedFrom: String(task.restartedFrom ?? '-'),
     followsFrom: String(task.followsFrom ?? '-'),
     joinId: String(task.joinId ?? '-'),
+    limitKey: task.limitKey ?? '-',
+    supersededBy: String(task.state === 'FORWARDED' ? '-' : (task.supersededBy ?? '-')),
     expiresAt: String(task.retainedFromMs === null ? (task.expiresAtMs ?? '-') : '-'),
     restartedAs: successorOf(task, 'RESTARTED'),
     forwardedAs: successorOf(task, 'FORWARDED'),
@@ -617,6 +619,8 @@ const reportedFields = (detail: TaskDetail): Readonly<Record<string, string>> =>
     restartedFrom: detail.restartedFrom ?? '-',
     followsFrom: detail.followsFrom ?? '-',
     joinId: detail.joinId ?? '-',
+    limitKey: detail.limitKey ?? '-',
+    supersededBy: detail.supersededBy ?? '-',
     expiresAt: String(
       (detail.state === 'ENQUEUED' || detail.state === 'IN_PROGRESS') && detail.expiresAt !== undefined
         ? Date.parse(detail.expiresAt)

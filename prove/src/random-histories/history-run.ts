@@ -14,6 +14,7 @@ import {
 } from '@spool/oracle/installation.js';
 import { changeOverride } from '@spool/oracle/overrides.js';
 import { perform } from '@spool/oracle/model.js';
+import { isOutdated } from '@spool/oracle/superseding.js';
 import { SteppedClock } from '@spool/test-bed/machine.js';
 import { findRestartDisorder, restartsIn } from '../checker/replay.js';
 import { ApiReader, RecordingClient, usualErrorType } from '../traffic/clients.js';
@@ -30,7 +31,7 @@ import {
 } from './comparison.js';
 import { awaitExpiries } from './expiry-comparison.js';
 import { type Entry, nowMs, setClock } from '../history.js';
-import { awaitClosings, deleteJoin, findJoinDifferences, openJoin } from './join-comparison.js';
+import { awaitClosings, closeJoin, deleteJoin, findJoinDifferences, openJoin } from './join-comparison.js';
 import type { Action, OperationFilter, RandomCommand } from './random-commands.js';
 import { retryNow } from './retry-comparison.js';
 
@@ -256,6 +257,10 @@ export class HistoryRun {
         this.log.push(name);
         await deleteJoin(this.world, this.reader, action.choice);
         return [];
+      case 'close-join':
+        this.log.push(name);
+        await closeJoin(this.world, this.reader, action.choice);
+        return [];
       case 'retry-now':
         this.log.push(`${name}: ${JSON.stringify(action.filter)}`);
         return await retryNow(this.world, this.reader, action.filter);
@@ -361,7 +366,9 @@ export class HistoryRun {
     const ids = filter.ids?.map(String);
     if (ids?.length === 0 || model.tasks.some((task) => isCovered(task, filter) && expired.has(task.id)))
       return [];
-    const covered = model.tasks.filter((task) => isCovered(task, filter));
+    const isLeftOut = (task: Task): boolean =>
+      action === 'restart' && ids === undefined && isOutdated(model, task);
+    const covered = model.tasks.filter((task) => isCovered(task, filter) && !isLeftOut(task));
     const body = { action, filter: { ...filter, ...(ids === undefined ? {} : { ids }) } };
     const { id } = await this.reader.createOperation(body);
     const hasEnded = await eventually(operationTimeoutMs, async () => {

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Join as ShownJoin } from '@spool/contracts';
 import type { Join } from '@spool/oracle/installation.js';
-import { countsOf, isOver } from '@spool/oracle/joins.js';
+import { countsOf, isBlocked, isOver } from '@spool/oracle/joins.js';
 import { perform } from '@spool/oracle/model.js';
 import type { ApiReader } from '../traffic/clients.js';
 import type { ModelWorld } from './comparison.js';
@@ -53,6 +53,20 @@ const finalTaskOf = async (reader: ApiReader, { id }: Join) => {
   return null;
 };
 
+/** Runs the final task of one of the blocked joins, if there is one. */
+export const closeJoin = async ({ model }: ModelWorld, reader: ApiReader, choice: number): Promise<void> => {
+  const blocked = model.joins.filter((join) => isBlocked(model, join));
+  const join = blocked[choice % Math.max(1, blocked.length)];
+  if (join === undefined) return;
+  await reader.closeJoin(join.id);
+  const { id, enqueuedAt = '' } = (await finalTaskOf(reader, join)) ?? {};
+  perform(
+    model,
+    { kind: 'close-join', id: join.id, taskId: Number(id), isForced: true },
+    Date.parse(enqueuedAt),
+  );
+};
+
 /** Waits for the final tasks of the joins that are over in the model, and enqueues them there in the same order. */
 export const awaitClosings = async ({ model }: ModelWorld, reader: ApiReader): Promise<void> => {
   const over = model.joins.filter((join) => isOver(model, join));
@@ -71,8 +85,9 @@ export const findJoinDifferences = async ({ model }: ModelWorld, reader: ApiRead
   const shown = await Promise.all(model.joins.map(({ id }) => reader.join(id)));
   return model.joins.flatMap((join, index) => {
     const found = shown[index] ?? null;
-    const actual = found === null ? 'deleted' : textOf(found.state, found.counts);
-    const state = isOver(model, join) ? 'over' : join.state;
+    const actual = found === null ? 'deleted' : textOf(found.blocked ? 'blocked' : found.state, found.counts);
+    const whileOpen = isBlocked(model, join) ? 'blocked' : join.state;
+    const state = isOver(model, join) ? 'over' : whileOpen;
     const wanted = state === 'deleted' ? state : textOf(state, countsOf(model, join));
     return actual === wanted ? [] : [`join ${join.id} is ${actual}, the model says ${wanted}`];
   });

@@ -39,7 +39,7 @@ export type Action =
       readonly change: OverrideChange;
     }
   | { readonly kind: 'open-join'; readonly request: JoinRequest }
-  | { readonly kind: 'delete-join'; readonly choice: number }
+  | { readonly kind: 'delete-join' | 'close-join'; readonly choice: number }
   | { readonly kind: 'undo'; readonly choice: number }
   | { readonly kind: 'step-clock'; readonly byMs: number };
 
@@ -131,6 +131,20 @@ export const enqueue = fc
     toAction: (world) =>
       call({ queue: world.queue(queue), sent: tasks.map((task) => sentTaskOf(world, task)) }),
   }));
+
+/** A new version of the record that a thread of the first queue stands for (D1, D2, D5). */
+export const editOf = (thread: number, dedupMode: 'replace' | 'debounce'): RandomCommand => ({
+  name: `${dedupMode} a version`,
+  toAction: (world) => {
+    const threadId = world.thread(thread);
+    const time = dedupMode === 'debounce' ? timeAfter(-1_000) : {};
+    const version = { marker: newMarker(), threadId, dedupKey: `record-${threadId}`, dedupMode, ...time };
+    return call({ queue: world.queue(0), sent: [version] });
+  },
+});
+
+export const dedupMode = fc.constantFrom('replace', 'replace', 'debounce');
+export const edit = fc.tuple(choice, dedupMode).map(([thread, mode]) => editOf(thread, mode));
 
 export const claimOf = (max: number, dice: number): ClaimRequest => ({
   max,
@@ -399,7 +413,7 @@ const retryTasks = choices.map((chosen): RandomCommand => ({
   toAction: (world) => ({ kind: 'retry-now', filter: { ids: idsIn(world, chosen, 'ENQUEUED') } }),
 }));
 
-const undo = choice.map((one): RandomCommand => ({
+export const undo = choice.map((one): RandomCommand => ({
   name: 'undo',
   toAction: () => ({ kind: 'undo', choice: one }),
 }));
@@ -525,6 +539,11 @@ export const openJoin = fc
 export const deleteJoin = choice.map((one): RandomCommand => ({
   name: 'delete a join',
   toAction: () => ({ kind: 'delete-join', choice: one }),
+}));
+
+export const closeJoin = choice.map((one): RandomCommand => ({
+  name: 'close a blocked join',
+  toAction: () => ({ kind: 'close-join', choice: one }),
 }));
 
 /** Steps over the windows of deduplication, the leases, the backoffs and the retentions; and back. */

@@ -523,6 +523,10 @@ export class ApiReader {
     return body === null ? null : routes.getJoin.responses[200].parse(body);
   }
 
+  async closeJoin(id: number): Promise<void> {
+    await this.send('POST', `/v1/joins/${id}/close`);
+  }
+
   async deleteJoin(id: number): Promise<void> {
     await this.send('DELETE', `/v1/joins/${id}`);
   }

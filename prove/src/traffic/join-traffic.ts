@@ -17,7 +17,7 @@ const deathPercent = 8;
 
 const pagesOf = (join: number): number => 1 + (join % 3);
 const waitsForDead = (join: number): boolean => join % 2 === 0;
-/** Such a join has a task that is not due, and ends only after the operator has deleted it. */
+/** Such a join has a task that is not due, and ends only after the operator has deleted it. If the join waits for dead tasks, the operator must also close it. */
 const isDelayed = (join: number): boolean => join % 5 === 0;
 
 /** The items of a page, and the task for the next page. Odd items share threads with those of other joins. */
@@ -40,6 +40,7 @@ export class JoinTraffic extends StepTraffic {
   /** A task dies in its first life only. */
   private readonly doomed = new Set<string>();
   private readonly delayedIds: string[] = [];
+  private readonly closedByOperator = new Set<number>();
 
   get summary(): string {
     const restarted = this.tasks.filter(({ restartedFrom }) => restartedFrom !== undefined);
@@ -91,6 +92,18 @@ export class JoinTraffic extends StepTraffic {
     const dead = await this.list(random.pick(Object.keys(this.queues)) ?? '', 'DEAD');
     const ids = dead.filter(() => random.happens(50)).map(({ id }) => id);
     if (ids.length > 0) await rest.insist('/v1/dead-tasks/restart', { ids });
+    await this.closeBlocked();
+  }
+
+  /** Closes the joins that only their deleted task blocks. */
+  private async closeBlocked(): Promise<void> {
+    for (const [join, id] of this.joinIds.entries()) {
+      if (!isDelayed(join) || !waitsForDead(join) || this.ended.has(join)) continue;
+      const { blocked, counts } = routes.getJoin.responses[200].parse(await this.rest.get(`/v1/joins/${id}`));
+      if (blocked !== true || counts.dead > 0) continue;
+      this.closedByOperator.add(join);
+      await this.rest.insist(`/v1/joins/${id}/close`, {});
+    }
   }
 
   protected hasSeenAll(): boolean {
@@ -112,6 +125,7 @@ export class JoinTraffic extends StepTraffic {
       waitsForDead: waitsForDead(join),
       size: (pagesOf(join) + 1) * itemsPerPage + pagesOf(join) + removed,
       removed,
+      wasClosedByOperator: this.closedByOperator.has(join),
       completed: this.tasks.filter(({ joinId, state }) => joinId === id && state === 'COMPLETED').length,
       lastAskedAtMs: Math.max(
         ...handouts.filter(({ task }) => task.joinId === id).map(({ askedAtMs }) => askedAtMs),

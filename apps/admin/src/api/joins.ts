@@ -30,5 +30,8 @@ export const useJoinExplanation = (id: string) =>
     minIntervalMs: 3_000,
   });
 
+/** Enqueues the final task of a blocked join. */
+export const useCloseJoin = (id: string) => useChange(() => client.joins.close(id));
+
 /** Deletes an open join. Its tasks stay. */
 export const useDeleteJoin = (id: string) => useChange(() => client.joins.delete(id));

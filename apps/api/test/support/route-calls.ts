@@ -144,6 +144,7 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
   listJoins: { query: { queue: 'orders', state: 'open', ...paged } },
   explainJoin: { params: { id: '1' } },
   getJoin: { params: { id: '1' } },
+  closeJoin: { params: { id: '1' } },
   deleteJoin: { params: { id: '1' } },
   listTasks: {
     query: {
@@ -598,6 +599,17 @@ export const preparations: Readonly<Record<string, (given: Preparation) => Promi
     params: { name: await given.schedule() },
     body: { from: '2026-01-01T00:00:00Z', to: '2026-01-03T00:00:00Z' },
   }),
+  closeJoin: async (given) => {
+    const batch = { tasks: [{ payload: 1 }], join: { task: { payload: 2 } } };
+    const path = `/v1/queues/${await given.queue()}/tasks/batch`;
+    const { body } = await given.tasks.call<{ tasks: { id: string }[]; join: { id: string } }>(
+      'POST',
+      path,
+      batch,
+    );
+    await given.tasks.delete(body.tasks.map(({ id }) => id));
+    return { params: body.join };
+  },
   deleteJoin: async (given) => {
     const batch = { tasks: [{ payload: 1 }], join: { task: { payload: 2 } } };
     const path = `/v1/queues/${await given.queue()}/tasks/batch`;

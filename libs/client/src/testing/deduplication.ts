@@ -1,14 +1,15 @@
 import { isLive, limits, withComparableNumbers, type NewTask } from '@spool/contracts';
 import {
   debouncedAtMs,
-  decideReplacement,
   decideSuperseding,
   deduplicate,
   type DeduplicatedTask,
   type DedupRequest,
+  type Superseding,
 } from '@spool/thread-engine';
-import { Refusal, Unsupported } from './router.js';
-import type { KeyRecord, QueueRecord, Store, TaskRecord } from './store.js';
+import { Refusal } from './router.js';
+import { isInDlq, type KeyRecord, type QueueRecord, type Store, type TaskRecord } from './store.js';
+import { cancelSuperseded } from './superseded-tasks.js';
 
 /** The time that an enqueue asks for, but at most `maxDelayMs` after the task's first enqueue. */
 export const requestedAtMsOf = (fields: NewTask, nowMs: number, firstEnqueuedAtMs: number): number | null => {
@@ -34,7 +35,8 @@ const dedupRequestOf = (queue: QueueRecord, task: NewTask): DedupRequest | null 
     : {
         key: task.dedupKey,
         digest: digestOf(task),
-        isKeyEnough: task.dedupMatch === 'key' || isReplacing(task),
+        isKeyEnough: task.dedupMatch === 'key',
+        isReplacing: isReplacing(task),
       };
 
 const outboxRequestOf = (task: NewTask): DedupRequest | null =>
@@ -61,55 +63,65 @@ const classify = (
   return sources;
 };
 
-const supersedingOf = (store: Store, older: TaskRecord, fields: NewTask) =>
-  decideSuperseding({
+/** A task, or its latest restart, if that is live, dead or cancelled. */
+const runnableOf = (store: Store, id: string): TaskRecord | undefined => {
+  // Retention hides the record of a restart. The service has moved the key on by then.
+  const successorId = store.tasks.get(id)?.links.restartedAs;
+  if (successorId !== undefined) return runnableOf(store, successorId);
+  const task = store.find(id);
+  return task && (isLive(task.state) || isInDlq(task) || task.state === 'CANCELLED') ? task : undefined;
+};
+
+/** The older task of a `replace` or `debounce` enqueue, and what the enqueue does to that task. */
+const supersedingOf = (
+  store: Store,
+  queue: QueueRecord,
+  fields: NewTask,
+): { readonly older: TaskRecord; readonly decision: Superseding } | null => {
+  const key = isReplacing(fields) ? queue.dedupKeys.get(fields.dedupKey ?? '') : undefined;
+  const isWindowOpen = key !== undefined && key.expiresAtMs > store.nowMs;
+  const older =
+    key !== undefined && (isWindowOpen || key.isReplaceable === true) && runnableOf(store, key.taskId);
+  if (older === undefined || older === false) return null;
+  const liveState = older.lease !== null || store.reserverOf(older) !== null ? 'with-worker' : 'waiting';
+  const decision = decideSuperseding({
+    state: isLive(older.state) ? liveState : 'ended',
+    mayHaveRun: older.attempt > 0 || older.isPossiblyRun,
+    isDisplaced: older.links.restartedFrom !== undefined,
     isSameWork: isSameWork(fields, older.fields),
     isInJoin: older.links.joinId !== undefined,
-    isWithWorker: older.lease !== null || store.reserverOf(older) !== null,
+    isWindowOpen,
   });
-
-/** The live task that the key of a `replace` or `debounce` enqueue refers to. */
-const olderTaskOf = (store: Store, queue: QueueRecord, fields: NewTask): TaskRecord | null => {
-  const key = isReplacing(fields) ? queue.dedupKeys.get(fields.dedupKey ?? '') : undefined;
-  const task = key && store.find(key.taskId);
-  if (key === undefined || task === undefined || !isLive(task.state)) return null;
-  const isUsable =
-    key.expiresAtMs > store.nowMs ||
-    (key.isReplaceable === true && supersedingOf(store, task, fields) !== 'leave');
-  return isUsable ? task : null;
+  return { older, decision };
 };
+
+const otherWork = (taskId?: string): Refusal =>
+  new Refusal('dedup_conflict', 'A replacement cannot change the type or the thread.', { taskId });
 
 /**
  * Finds the waiting task that a `replace` or `debounce` enqueue would update, and its new due time. Throws
  * `dedup_conflict` if the type or thread would change.
  */
 export const replacementOf = (store: Store, queue: QueueRecord, fields: NewTask) => {
-  const task = olderTaskOf(store, queue, fields);
-  if (task === null) return null;
+  const { older: task, decision } = supersedingOf(store, queue, fields) ?? {};
+  if (task === undefined || decision !== 'replace') return null;
+  if (!isSameWork(fields, task.fields)) throw otherWork(task.id);
   const debouncedToMs =
     fields.dedupMode === 'debounce' ? requestedAtMsOf(fields, store.nowMs, task.enqueuedAtMs) : null;
-  const mayHaveRun = task.isPossiblyRun || store.reserverOf(task) !== null;
-  const scheduledAt = decideReplacement({ mayHaveRun, ...task }, debouncedToMs);
-  if (scheduledAt === null) return null;
-  if (isSameWork(fields, task.fields)) return { task, scheduledAt };
-  throw new Refusal('dedup_conflict', 'A replacement cannot change the type or the thread.', {
-    taskId: task.id,
-  });
+  return { task, scheduledAt: debouncedToMs ?? task.scheduledAtMs };
 };
 
 /** Whether a new task would cancel the older task of its key, and so take its room in the queue. */
-export const cancelsOlder = (store: Store, queue: QueueRecord, fields: NewTask): boolean => {
-  const older = olderTaskOf(store, queue, fields);
-  return older !== null && supersedingOf(store, older, fields) === 'cancel';
-};
+export const cancelsOlder = (store: Store, queue: QueueRecord, fields: NewTask): boolean =>
+  supersedingOf(store, queue, fields)?.decision === 'cancel';
 
 /** Keeps the older task of a new task's key from starting again. Call it before the key refers to the new task. */
 export const supersede = (store: Store, { id, queue, fields }: TaskRecord): void => {
-  const older = olderTaskOf(store, queue, fields);
-  if (older === null) return;
-  const decision = supersedingOf(store, older, fields);
-  if (decision !== 'leave') older.supersededBy = id;
-  if (decision === 'cancel') store.cancel(older);
+  const { older, decision } = supersedingOf(store, queue, fields) ?? {};
+  if (older === undefined || decision === 'leave') return;
+  older.supersededBy = id;
+  older.passesPlace = fields.dedupMode === 'replace';
+  if (decision === 'cancel') cancelSuperseded(store, older);
 };
 
 /** Checks the keys of a request. Returns for each task whether it is new or a duplicate. */
@@ -120,18 +132,19 @@ export const checkKeys = (
 ): DeduplicatedTask[] => {
   const ofRows = classify(store, queue, 'outboxKey', tasks.map(outboxRequestOf));
   const isFirstSent = (index: number) => ofRows[index]?.kind === 'new';
-  const firstSent = tasks.filter((_task, index) => isFirstSent(index));
-  for (const task of firstSent.filter(isReplacing)) {
-    if (firstSent.some((other) => other !== task && other.dedupKey === task.dedupKey))
-      throw new Unsupported('"dedupMode" for a key that occurs twice in a batch');
-    if (windowMsOf(queue, task) === 0)
-      throw new Refusal('conflict', '"dedupMode" needs a "dedupWindowMs" above 0.');
-    replacementOf(store, queue, task);
-  }
+  if (tasks.some((task, index) => isFirstSent(index) && isReplacing(task) && windowMsOf(queue, task) === 0))
+    throw new Refusal('conflict', '"dedupMode" needs a "dedupWindowMs" above 0.');
   const requests = tasks.map((task, index) => (isFirstSent(index) ? dedupRequestOf(queue, task) : null));
-  return classify(store, queue, 'dedupKey', requests).map((source, index) =>
-    isFirstSent(index) ? source : (ofRows[index] ?? source),
-  );
+  const sources = classify(store, queue, 'dedupKey', requests);
+  const fresh = tasks.filter((_task, index) => sources[index]?.kind === 'new');
+  return sources.map((source, index): DeduplicatedTask => {
+    const task = tasks[index];
+    if (task === undefined || !isFirstSent(index)) return ofRows[index] ?? source;
+    if (source.kind === 'repeated' && isReplacing(task) && !isSameWork(task, fresh[source.index] ?? task))
+      throw otherWork();
+    const replaced = source.kind === 'new' ? replacementOf(store, queue, task) : null;
+    return replaced === null ? source : { kind: 'known', taskId: replaced.task.id };
+  });
 };
 
 /** The id of the task that an enqueue repeats without changing it; null if there is none. */

@@ -11,7 +11,11 @@ export const enqueueFollowUps = (
   if (followUps.length === 0) return undefined;
   const arrivals = followUps.map(({ queue = origin.queue.name, ...fields }) => ({
     queue: store.queue(queue),
-    fields: { ...fields, traceparent: fields.traceparent ?? origin.fields.traceparent },
+    fields: {
+      ...fields,
+      traceparent: fields.traceparent ?? origin.fields.traceparent,
+      limitKey: fields.limitKey ?? (queue === origin.queue.name ? origin.fields.limitKey : undefined),
+    },
   }));
   for (const target of new Set(arrivals.map(({ queue }) => queue)))
     checkTasks(

@@ -1,5 +1,5 @@
 import { isLive, type Join, type JoinCounts, type NewJoin, type NewTask } from '@spool/contracts';
-import { isJoinOver } from '@spool/thread-engine';
+import { countAbandoned, isJoinBlocked, isJoinOver, type JoinProgress } from '@spool/thread-engine';
 import { pageOf, Refusal, type RouteHandlers } from './router.js';
 import { isInDlq, isoTime, type JoinRecord, type QueueRecord, type Store, type TaskRecord } from './store.js';
 import { checkEnqueue, checkTasks, enqueue, insert, newestFirst, oncePerKey } from './tasks.js';
@@ -22,17 +22,25 @@ const countsOf = (store: Store, { members }: JoinRecord): JoinCounts => {
   return counts;
 };
 
-/** Enqueues the final task of each join whose tasks have ended (J2). */
+const progressOf = (store: Store, join: JoinRecord): JoinProgress => {
+  const { members, waitsForDead } = join;
+  const everInDlq = members.filter(isInDlq);
+  const inDlq = everInDlq.filter(({ id }) => store.tasks.has(id)).length;
+  const deletedDead = everInDlq.length - inDlq;
+  return { ...countsOf(store, join), inDlq, deletedDead, waitsForDead, needsCompletion: waitsForDead };
+};
+
+const close = (store: Store, join: JoinRecord): void => {
+  const { id, name } = join;
+  const counts = countsOf(store, join);
+  const task = insert(store, join.finalQueue, join.finalTask, { join: { id, name, counts } });
+  join.end = { atMs: store.nowMs, taskId: task.id, counts };
+};
+
+/** Enqueues the final task of each join whose work is done (J2). */
 export const closeJoins = (store: Store): void => {
-  for (const join of store.joins.values()) {
-    if (join.end !== null) continue;
-    const { id, name, waitsForDead, members } = join;
-    const counts = countsOf(store, join);
-    const inDlq = members.filter((task) => isInDlq(task) && store.tasks.has(task.id)).length;
-    if (!isJoinOver({ live: counts.live, inDlq, waitsForDead })) continue;
-    const task = insert(store, join.finalQueue, join.finalTask, { join: { id, name, counts } });
-    join.end = { atMs: store.nowMs, taskId: task.id, counts };
-  }
+  for (const join of store.joins.values())
+    if (join.end === null && isJoinOver(progressOf(store, join))) close(store, join);
 };
 
 const openJoin = (store: Store, queue: QueueRecord, tasks: readonly NewTask[], given: NewJoin) => {
@@ -62,6 +70,7 @@ const openJoin = (store: Store, queue: QueueRecord, tasks: readonly NewTask[], g
 
 const toJoin = (store: Store, join: JoinRecord): Join => {
   const { id, name, finalTask, end } = join;
+  const progress = end === null ? progressOf(store, join) : undefined;
   return {
     id,
     name,
@@ -69,6 +78,8 @@ const toJoin = (store: Store, join: JoinRecord): Join => {
     state: end === null ? 'open' : 'closed',
     waitForDead: join.waitsForDead,
     counts: end?.counts ?? countsOf(store, join),
+    blocked: (progress && isJoinBlocked(progress)) || undefined,
+    abandoned: (progress && countAbandoned(progress)) || undefined,
     finalTask: {
       queue: join.finalQueue.name,
       type: finalTask.type ?? null,
@@ -108,6 +119,13 @@ export const batchHandlers = (store: Store): RouteHandlers => ({
       ['queue', 'state'],
       newestFirst,
     );
+  },
+  closeJoin: ({ params: { id } }) => {
+    const join = joinOf(store, id);
+    if (join.end !== null) return toJoin(store, join);
+    if (countsOf(store, join).live > 0) throw new Refusal('conflict', `Join ${id} still has live tasks.`);
+    close(store, join);
+    return toJoin(store, join);
   },
   deleteJoin: ({ params: { id } }) => {
     if (joinOf(store, id).end !== null)

@@ -44,6 +44,7 @@ import { decideReports } from './reports.js';
 import { lastErrorOf, toItemResult, toLeased, toRunningAttempt } from './responses.js';
 import { Refusal, type RouteHandlers } from './router.js';
 import { isoTime, type LeaseRecord, type QueueRecord, type Store, type TaskRecord } from './store.js';
+import { cancelHandedBack, cancelSuperseded } from './superseded-tasks.js';
 import { insert } from './tasks.js';
 
 const expiryMsOf = (
@@ -255,6 +256,7 @@ export const die = (store: Store, task: TaskRecord) => {
     hasTarget: target !== undefined,
   });
   task.state = 'DEAD';
+  task.supersededBy = task.outdatedBy;
   const keptMs = { retain: retentionMs, forward: retention.deadMs, discard: 0 }[route];
   task.end = { atMs: nowMs, keptUntilMs: nowMs + keptMs, isRetained: route === 'retain' };
   if (route === 'forward' && target !== undefined) forward(store, task, target);
@@ -288,7 +290,7 @@ const failAttempt = (
   task.history.push({ ...toRunningAttempt(task, lease), endedAt: isoTime(nowMs), outcome, error });
   if (task.supersededBy !== undefined) {
     if (outcome === 'failed') task.outcomeByToken.set(lease.token, 'cancelled');
-    return { id, status: 'ok', outcome: 'cancelled', ...store.cancel(task) };
+    return { id, status: 'ok', outcome: 'cancelled', ...cancelSuperseded(store, task) };
   }
   // With `random: 1`, jitter never shortens the delay, so tests are repeatable.
   const decided = decideFailure({ attempt, maxAttempts, backoff, retryable, retryAfterMs, nowMs, random: 1 });
@@ -336,11 +338,10 @@ const release = (store: Store, item: ReleaseItem): ReleaseResult => {
       status: 'ok',
       outcome: 'cancelled',
       scheduledAt: isoTime(scheduledAtMs),
-      ...store.cancel(task),
+      ...cancelSuperseded(store, task),
     };
   task.state = 'ENQUEUED';
   task.attempt = attempt;
-  task.wasReleased = true;
   const promoted = store.move(
     task,
     decideReturn({ id, scheduledAtMs }, 'release', queue.configuration.retryOrder),
@@ -431,6 +432,7 @@ export const leaseHandlers = (store: Store): RouteHandlers => {
         fail: each(body.fail, reported(fail)),
         running: body.running.length === 0 ? undefined : each(body.running, reported(name)),
       };
+      cancelHandedBack(store);
       if (body.dequeue === undefined) return { ...settled, tasks: [] };
       const waitMs =
         body.complete.length + body.fail.length + body.running.length > 0 ? 0 : body.dequeue.waitMs;

@@ -18,6 +18,7 @@ import { fetchOf, validate } from './router.js';
 import { nextRuns } from './schedule-runs.js';
 import { scheduleHandlers } from './schedules.js';
 import { Store, type TaskRecord } from './store.js';
+import { cancelHandedBack } from './superseded-tasks.js';
 import { taskHandlers } from './tasks.js';
 
 export { createTestTask, type TestTask } from './task-for-test.js';
@@ -58,8 +59,7 @@ const maxRunsPerAdvance = 100_000;
  *   schedules.
  * - All calls with which producers enqueue tasks and workers process tasks.
  * - Listing tasks by queue, state, type, thread or tag, and rescheduling and deleting them.
- * - Deduplication with `maxDelayMs`, superseded tasks and `outboxKey`. A batch cannot repeat a key with `replace` or
- *   `debounce`.
+ * - Deduplication with `maxDelayMs`, superseded tasks and `outboxKey`.
  * - Follow-ups, joins, expiry and lookahead.
  * - Exact numbers. Enqueue a `JsonText` to imitate a producer in another language. {@link tasks} returns a number that
  *   JavaScript cannot hold as a string, and `client.child({ json: 'text' })` reads the stored text.
@@ -207,6 +207,7 @@ export class MemorySpool {
 
   /** Does at once what the service does in the background. */
   #runJobs(): void {
+    cancelHandedBack(this.#store);
     expireTasks(this.#store);
     closeJoins(this.#store);
     // The final task of a join may already be expired when it is enqueued.

@@ -44,7 +44,7 @@ export const lastErrorOf = ({ history, expiryError }: TaskRecord) => {
 
 const hasExpired = (task: TaskRecord): boolean =>
   task.state === 'CANCELLED'
-    ? task.end !== null && task.supersededBy === undefined && isExpiredAt(task, task.end.atMs)
+    ? task.end !== null && isExpiredAt(task, task.end.atMs)
     : Boolean(task.expiryError);
 
 export const toSummary = (store: Store, task: TaskRecord): TaskSummary => {

@@ -53,7 +53,7 @@ interface RingRecord {
 /** A dedup key or an outbox key. It stays in its map after its window. */
 export interface KeyRecord extends KnownTask {
   readonly expiresAtMs: number;
-  /** Whether `replace` or `debounce` has stored the key. Those modes can use it for as long as its task is live. */
+  /** Whether `replace` or `debounce` has stored the key. Those modes can use it for as long as its task may still run. */
   readonly isReplaceable?: boolean;
 }
 
@@ -138,10 +138,14 @@ export interface TaskRecord {
   eligibleAtMs: number | null;
   lease: LeaseRecord | null;
   isPossiblyRun: boolean;
-  /** A release gives the attempt back, although the handler may have used the task's idempotency key. */
-  wasReleased?: boolean;
+  /** How often an enqueue has changed the payload. Each change gives another key, although the clock stands still. */
+  replacements?: number;
   /** The newer task of the same dedup key. Once it is set, a failure or a release cancels this task. */
-  supersededBy?: string;
+  supersededBy?: string | undefined;
+  /** Whether that newer task came with `replace`. */
+  passesPlace?: boolean;
+  /** The task that had superseded the dead task of which this is the restart. It counts again once this task ends. */
+  outdatedBy?: string | undefined;
   /** The number of consecutive times that the task's lease has lapsed (R33). */
   lapses: number;
   /**
@@ -254,10 +258,14 @@ export class Store {
     return thread;
   }
 
-  /** Finds a task. A finished task is hidden once its retention ends, unless it holds its thread or a join waits for it (J3). */
+  /**
+   * Finds a task. A finished task is hidden once its retention ends, unless it holds its thread or its join keeps it
+   * (J3, J5).
+   */
   find(id: string): TaskRecord | undefined {
     const task = this.tasks.get(id);
     if (task === undefined || (task.end?.keptUntilMs ?? Infinity) > this.nowMs) return task;
+    if (task.state === 'COMPLETED') return this.#isKeptByJoin(task) ? task : undefined;
     const isNeeded = task.thread?.hold?.deadTaskId === id || this.openJoinOf(task)?.waitsForDead === true;
     return isInDlq(task) && isNeeded ? task : undefined;
   }
@@ -300,6 +308,7 @@ export class Store {
     const { nowMs } = this;
     const { retention } = task.queue.configuration;
     task.state = 'CANCELLED';
+    task.supersededBy ??= task.outdatedBy;
     task.end = { atMs: nowMs, keptUntilMs: nowMs + (retention.cancelledMs ?? retention.deadMs) };
     return this.move(task, { kind: 'leaves', id: task.id });
   }
@@ -369,6 +378,12 @@ export class Store {
       this.#waiting.add(check);
       signal?.addEventListener('abort', end);
     });
+  }
+
+  #isKeptByJoin({ links: { joinId = '' }, queue }: TaskRecord): boolean {
+    const join = this.joins.get(joinId);
+    const { completedMs } = queue.configuration.retention;
+    return join !== undefined && completedMs > 0 && (join.end?.atMs ?? Infinity) + completedMs > this.nowMs;
   }
 
   #promote(task: TaskRecord): void {

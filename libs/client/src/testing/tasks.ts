@@ -172,8 +172,10 @@ export const enqueue = (
   const task = replaced?.task ?? insert(store, queue, fields, { ...links });
   if (replaced === null) supersede(store, task);
   else {
-    if (task.wasReleased === true && !isSameJson(fields.payload, task.fields.payload))
-      task.idempotencyKey = derivedIdempotencyKey(task.id, Math.max(store.nowMs, task.enqueuedAtMs + 1));
+    if (!isSameJson(fields.payload, task.fields.payload)) {
+      task.replacements = (task.replacements ?? 0) + 1;
+      task.idempotencyKey = derivedIdempotencyKey(task.id, store.nowMs + task.replacements);
+    }
     task.fields = { ...task.fields, payload: fields.payload };
     reschedule(store, task, replaced);
     task.expiresAtMs = expiryMsOf(store, queue, fields, task.scheduledAtMs);
@@ -233,10 +235,10 @@ export const restart = (store: Store, id: string, request: Omit<RestartRequest, 
     throw new Refusal('already_restarted', `Task ${id} was restarted as ${newId}.`, { newId });
   const dead = deadTask(store, id);
   const { scheduledAt: requestedAtMs = null, payload = dead.fields.payload, reason = null } = request;
-  const scheduledAt =
-    dead.thread?.hold?.deadTaskId === id
-      ? scheduleRetryInFront(requestedAtMs, dead, store.nowMs)
-      : scheduleRestart(requestedAtMs, store.nowMs);
+  const endsHold = dead.thread?.hold?.deadTaskId === id;
+  const scheduledAt = endsHold
+    ? scheduleRetryInFront(requestedAtMs, dead, store.nowMs)
+    : scheduleRestart(requestedAtMs, store.nowMs);
   const { followsFrom, join, deadLetter, schedule } = dead.links;
   dead.firstToken = firstTokenOf(store, id);
   dead.state = 'RESTARTED';
@@ -256,6 +258,8 @@ export const restart = (store: Store, id: string, request: Omit<RestartRequest, 
       keptKey,
     },
   );
+  restarted.outdatedBy = dead.supersededBy;
+  if (endsHold && dead.queue.configuration.retryOrder !== 'block') restarted.supersededBy = dead.supersededBy;
   const actor = { type: 'api-key', name: 'memory' } as const;
   if (keptKey === null) restarted.edit = { at: isoTime(store.nowMs), actor, reason, hasHiddenChange: false };
   dead.links.restartedAs = restarted.id;

@@ -112,3 +112,119 @@ it('A lapse cancels a superseded task in MemorySpool', async () => {
     { state: 'ENQUEUED' },
   ]);
 });
+
+describe.each([
+  ['the service', service],
+  ['MemorySpool', () => new MemorySpool()],
+])('The order of a thread with versions in %s (D2)', (_name, connect) => {
+  const strict = { retryOrder: 'block', onDeath: 'hold' };
+
+  /** A thread with these payloads, all of one millisecond. A payload that begins with "charge" has the dedup key. */
+  const begin = async (settings, payloads, mode = { dedupMode: 'replace' }) => {
+    const { queues, tasks, deadTasks } = connect().client;
+    const { name } = await queues.put(freshName('queue'), { lookahead: 9, ...settings });
+    const taskOf = (payload) => ({
+      payload,
+      threadId: name,
+      ...(payload.startsWith('charge') && { dedupKey: 'charge', ...mode }),
+    });
+    const { tasks: enqueued } = await tasks.enqueueBatch(name, payloads.map(taskOf));
+    const take = async (more = {}) => (await tasks.dequeue(name, { workerId: 'w', ...more })).tasks[0];
+    const drain = async () => {
+      const task = await take();
+      if (task === undefined) return [];
+      await tasks.complete(task.id, { leaseToken: task.leaseToken });
+      return [task.payload, ...(await drain())];
+    };
+    return {
+      name,
+      tasks,
+      deadTasks,
+      enqueued,
+      take,
+      drain,
+      write: (payload) => tasks.enqueue(name, taskOf(payload)),
+    };
+  };
+
+  it.each([
+    ['replace with strict order', strict, undefined, ['charge 2', 'ship']],
+    ['debounce with strict order', strict, { dedupMode: 'debounce', delayMs: 0 }, ['ship', 'charge 2']],
+    ['replace without strict order', {}, undefined, ['ship', 'charge 2']],
+  ])(
+    'after %s is the same whether the older task fails before or after it',
+    async (_, settings, mode, order) => {
+      for (const failsFirst of [true, false]) {
+        const { tasks, take, write, drain } = await begin(settings, ['charge 1', 'ship'], mode);
+        const { id, leaseToken } = await take();
+        const fail = () => tasks.fail(id, { leaseToken, error, retryAfterMs: hourMs });
+        for (const step of failsFirst ? [fail, () => write('charge 2')] : [() => write('charge 2'), fail])
+          await step();
+        expect(await drain()).toEqual(order);
+      }
+    },
+  );
+
+  it('names the task that takes the front, and leaves that task in its place if the older one completes', async () => {
+    const [failing, completing] = [
+      await begin(strict, ['charge 1', 'ship']),
+      await begin(strict, ['charge 1', 'ship']),
+    ];
+    const [first, second] = [await failing.take(), await completing.take()];
+    const [newer] = [await failing.write('charge 2'), await completing.write('charge 2')];
+    expect(await failing.tasks.fail(first.id, { leaseToken: first.leaseToken, error })).toMatchObject({
+      promoted: newer.id,
+    });
+    await completing.tasks.complete(second.id, { leaseToken: second.leaseToken });
+    expect(await completing.drain()).toEqual(['ship', 'charge 2']);
+  });
+
+  describe.each([
+    ['with strict order', strict, ['pack', 'charge 2', 'ship']],
+    ['without it', {}, ['pack', 'ship', 'charge 2']],
+  ])('%s loses a reserved task that is handed back', (_, settings, order) => {
+    it.each([
+      ['by a completion', ({ tasks }, { id, leaseToken }) => tasks.complete(id, { leaseToken })],
+      [
+        'while the lease goes on',
+        async ({ tasks, name, enqueued }, { id, leaseToken }) => {
+          await tasks.exchange(name, { running: [{ id, leaseToken, handBack: true }] });
+          expect(await tasks.get(enqueued[2].id)).toMatchObject({ state: 'CANCELLED' });
+          await tasks.complete(id, { leaseToken });
+        },
+      ],
+      ['by a deletion', ({ tasks }, { id }) => tasks.delete(id)],
+    ])('%s', async (_how, handBack) => {
+      const thread = await begin(settings, ['order', 'pack', 'charge 1', 'ship']);
+      const running = await thread.take({ lookahead: 9 });
+      await thread.write('charge 2');
+      await handBack(thread, running);
+      expect(await thread.drain()).toEqual(order);
+    });
+  });
+
+  it('marks a dead task, and cancels a restart', async () => {
+    const { tasks, deadTasks, take, write, drain } = await begin({}, ['charge 1']);
+    const die = async () => {
+      const { id, leaseToken } = await take();
+      await tasks.fail(id, { leaseToken, error, retryable: false });
+      return id;
+    };
+    const deadId = await die();
+    const second = await write('charge 2');
+    expect(await tasks.get(deadId)).toMatchObject({ state: 'DEAD', supersededBy: second.id });
+    await deadTasks.restart({ ids: [await die()] });
+    await write('charge 3');
+    expect(await drain()).toEqual(['charge 3']);
+  });
+
+  it('has one task for a key that a batch repeats, and another idempotency key for each payload', async () => {
+    const { enqueued, write, drain } = await begin({}, ['charge 1', 'charge 2']);
+    expect(enqueued[1]).toMatchObject({ id: enqueued[0].id, deduplicated: true });
+    const keys = [enqueued[1].idempotencyKey];
+    for (const payload of ['charge 3', 'charge 3', 'charge 4'])
+      keys.push((await write(payload)).idempotencyKey);
+    expect(keys.map((key) => keys.indexOf(key))).toEqual([0, 1, 1, 3]);
+    expect(await drain()).toEqual(['charge 4']);
+  });
+});

@@ -1,6 +1,8 @@
 // @slow The tests in memory cover the same feature quickly.
 import { describe, expect, it } from '@jest/globals';
 import { RetryAfterError, SpoolClient } from '@spool/client';
+import { MemorySpool } from '@spool/client/testing';
+import { freshName } from '@spool/test-bed/support/spool.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { setUpWorkers, untilSettled } from '@spool/test-bed/support/worker-processes.js';
 
@@ -13,6 +15,24 @@ const countIn = async (queue: string): Promise<number> => {
   for await (const { id } of makeClient().tasks.list({ queue, limit: 200 })) ids.add(id);
   return ids.size;
 };
+
+it.each([
+  ['the service', () => makeClient()],
+  ['MemorySpool', () => new MemorySpool().client],
+])('%s gives a follow-up the limit key of its origin, in the same queue only (F2)', async (_, connect) => {
+  const { queues, tasks } = connect();
+  const [own, other] = [
+    (await queues.put(freshName('own'))).name,
+    (await queues.put(freshName('other'))).name,
+  ];
+  await tasks.enqueue(own, { payload: 0, limitKey: 'acme' });
+  const [{ id, leaseToken }] = (await tasks.dequeue(own, { workerId: 'w' })).tasks;
+  const given = [{}, { queue: own, limitKey: null }, { limitKey: 'zenith' }, { queue: other }];
+  const followUps = given.map((task) => ({ payload: 1, ...task }));
+  const { followUpIds } = await tasks.complete(id, { leaseToken, followUps });
+  const stored = await Promise.all(followUpIds.map((one) => tasks.get(one)));
+  expect(stored.map(({ limitKey }) => limitKey)).toEqual(['acme', 'acme', 'zenith', undefined]);
+});
 
 describe('A worker with follow-ups', () => {
   it.each([0, 50])('runs each step once after retries, with a lookahead of %i', async (lookahead) => {

@@ -81,6 +81,7 @@ const phrases: Readonly<Partial<Record<AuditAction, Phrase>>> = {
   'schedule.resume': 'resumed {target} {in}',
   'schedule.trigger': 'triggered {target} {in}',
   'schedule.backfill': 'backfilled {target} {in}',
+  'join.close': 'ran the final task of {target} anyway {in}',
   'join.delete': 'deleted {target} {in}',
   'schedule.delete': 'deleted {target} {in}',
   'operation.pause': 'paused {target} {in}',

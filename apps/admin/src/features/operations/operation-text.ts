@@ -176,6 +176,8 @@ const describeCompleted = (operation: Operation): string => {
   const { action, done, total, failed, verifiedAt } = operation;
   if (total === 0 && operation.pendingIn !== undefined)
     return `Nothing was ${doneWord(action)}: every matching task was already in another operation.`;
+  if (total === 0 && operation.superseded !== undefined)
+    return `Nothing was ${doneWord(action)}: newer tasks supersede all matching tasks.`;
   if (total === 0) return `The filter matched no ${actionTraits[action].subject}.`;
   const failures = failed === 0 ? '' : ` ${counted(failed, unitOf(action))} could not be processed.`;
   if (!awaitsEnds(operation))

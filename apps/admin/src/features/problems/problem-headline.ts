@@ -65,7 +65,12 @@ const writers: Readonly<Record<HealthProblemKind, Writer>> = {
     const dead = n('deaths') === 1 ? 'by a dead task' : 'by dead tasks';
     return [title, n('deaths') < n('threads') ? `on purpose or ${dead}` : dead];
   },
-  'blocked-join': (n) => ['A join is blocked', `by ${counted(n('deadTasks'), 'dead task')}`],
+  'blocked-join': (n) => [
+    'A join is blocked',
+    n('abandonedTasks') > 0
+      ? `by ${counted(n('deadTasks') + n('abandonedTasks'), 'task')} that did not complete`
+      : `by ${counted(n('deadTasks'), 'dead task')}`,
+  ],
   'rising-error': (n, problem) => [
     'An error is rising',
     // Only the message names an error without a type.

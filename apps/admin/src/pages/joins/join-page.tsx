@@ -1,7 +1,7 @@
 import { Box } from '@mantine/core';
 import { counted, formatCount, type Join } from '@spool/contracts';
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
-import { useDeleteJoin, useJoin } from '../../api/joins.js';
+import { useCloseJoin, useDeleteJoin, useJoin } from '../../api/joins.js';
 import { useMissingPermission } from '../../api/session.js';
 import { QueueLink, TaskLink, ThreadLink } from '../../features/addresses/links.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
@@ -12,12 +12,13 @@ import { Facts, Page, PageActions, Section } from '../../ui/page/page.js';
 import { UntrustedText } from '../../ui/text/text.js';
 import { RelativeTime } from '../../ui/time/time.js';
 import { JoinCauses } from './join-causes.js';
-import { isBlocked, JoinBadge, JoinBar, type JoinProps } from './join-progress.js';
+import { JoinBadge, JoinBar, type JoinProps } from './join-progress.js';
 
-const describeWait = (join: Join): string => {
-  const { state, counts, waitForDead } = join;
+const describeWait = ({ state, counts, waitForDead, blocked, abandoned }: Join): string => {
   if (state === 'closed') return 'Its tasks have ended, and the final task was enqueued.';
-  if (isBlocked(join))
+  if (abandoned !== undefined)
+    return `${counted(abandoned, 'task')} ended without completing, so this join does not close by itself. Restore its cancelled tasks, delete the join, or run the final task anyway once no task is live.`;
+  if (blocked === true)
     return 'Only dead tasks keep this join open. Spool enqueues the final task once they are deleted, or restarted and completed.';
   if (counts.live === 0) return 'Its tasks have ended, and the final task is about to be enqueued.';
   const dead = waitForDead && counts.dead > 0 ? ', and for its dead tasks' : '';
@@ -89,13 +90,13 @@ const JoinView = ({ join }: JoinProps) => (
         Closed: join.closedAt !== undefined && <RelativeTime at={join.closedAt} />,
       }}
     />
-    {(join.counts.live > 0 || isBlocked(join)) && <JoinCauses join={join} />}
+    {(join.counts.live > 0 || (join.blocked === true && join.counts.dead > 0)) && <JoinCauses join={join} />}
     <Members join={join} />
     <FinalTask join={join} />
   </>
 );
 
-const BulkActions = ({ join: { id: joinId, counts } }: JoinProps) => {
+const BulkActions = ({ join: { id: joinId, counts, abandoned } }: JoinProps) => {
   const navigate = useNavigate();
   const missing = useMissingPermission('operate');
   const actions = [
@@ -111,8 +112,42 @@ const BulkActions = ({ join: { id: joinId, counts } }: JoinProps) => {
           onClick={() => void navigate({ to: '/operations/plan', search: { action: 'restart', joinId } })}
         />
       )}
+      {abandoned !== undefined && counts.removed > 0 && (
+        <ActionButton
+          label="Restore cancelled tasks"
+          disabledReason={missing}
+          onClick={() => void navigate({ to: '/operations/plan', search: { action: 'restore', joinId } })}
+        />
+      )}
       {actions.length > 0 && <BulkMenu actions={actions} filter={() => ({ joinId })} />}
     </>
+  );
+};
+
+const CloseJoinAction = ({ join: { id, blocked, counts } }: JoinProps) => {
+  const closing = useCloseJoin(id);
+  return (
+    <ConfirmedAction
+      label="Run the final task anyway"
+      title={`Run the final task of join ${id}`}
+      confirmLabel="Run the final task"
+      isHidden={blocked !== true}
+      isBusy={closing.isPending}
+      disabledReason={useMissingPermission('operate')}
+      onConfirm={(close) =>
+        closing.run(undefined, {
+          onSuccess: close,
+          onError: close,
+          notify: () => showSuccess(`Enqueued the final task of join ${id}`),
+          notifyFailure: (error) => showFailure('The final task was not enqueued', error),
+        })
+      }
+    >
+      <p className="dialog-text">
+        {counted(counts.dead + counts.removed, 'task')} of this join did not complete. The join closes without
+        that work, and never opens again.
+      </p>
+    </ConfirmedAction>
   );
 };
 
@@ -159,6 +194,7 @@ export const JoinPage = () => {
             <JoinBadge join={query.data} />
             <PageActions>
               <BulkActions join={query.data} />
+              <CloseJoinAction join={query.data} />
               <DeleteJoinAction join={query.data} />
             </PageActions>
           </>

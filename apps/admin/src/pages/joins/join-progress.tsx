@@ -6,13 +6,9 @@ export interface JoinProps {
   readonly join: Join;
 }
 
-/** Whether only dead tasks keep a join open (J3). */
-export const isBlocked = ({ state, waitForDead, counts }: Join): boolean =>
-  state === 'open' && waitForDead && counts.live === 0 && counts.dead > 0;
-
 export const JoinBadge = ({ join }: JoinProps) => {
   if (join.state === 'closed') return <StatusBadge status="done" label="closed" />;
-  return isBlocked(join) ? (
+  return join.blocked === true ? (
     <StatusBadge status="backoff" label="blocked" />
   ) : (
     <StatusBadge status="running" label="open" />

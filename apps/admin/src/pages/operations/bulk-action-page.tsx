@@ -54,6 +54,7 @@ import './bulk-action.css';
 
 const exclusionReasons = {
   in_another_operation: 'they are in another operation',
+  superseded: 'newer tasks with the same dedup keys supersede them',
   held_by_death: 'a dead task holds each of them, so restart, skip or drop that task',
 } as const;
 

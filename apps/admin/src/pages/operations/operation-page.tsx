@@ -273,6 +273,7 @@ const failureReasons: Readonly<Record<OperationFailureCode, string>> = {
   queue_not_found: 'the new queue was deleted',
   thread_bound_to_queue: 'the two queues do not share their threads',
   hold_changed: 'their hold had changed',
+  superseded: 'newer tasks had superseded them',
   internal_error: 'Spool had an internal error, which you find in its log',
 };
 

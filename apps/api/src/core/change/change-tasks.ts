@@ -30,6 +30,7 @@ import {
 import { countChanges, noteLimits, recordStats, recordSteps } from './count-changes.js';
 import { noteDeleted } from './note-deleted.js';
 import { recordRestartEnds } from './restart-ends.js';
+import { type LockedChanges, withSupersededOutcomes } from './superseded-outcomes.js';
 import {
   deleteEnded,
   insertCompletions,
@@ -48,10 +49,19 @@ export const changeTasks = async (
   transaction: TaskTransaction,
   locked: LockedTasks,
   outcomes: readonly Outcome[],
-  { early, newHolds = [], advances }: ChangeOptions = {},
+  options: ChangeOptions = {},
 ): Promise<Promotions> => {
   if (outcomes.length === 0) return new Map();
-  const changes = outcomes.map((outcome) => changeOf(locked, outcome));
+  const given = { locked, changes: outcomes.map((outcome) => changeOf(locked, outcome)) };
+  const extending = withSupersededOutcomes(transaction, given, options.advances);
+  return await applyChanges(transaction, extending === null ? given : await extending, options);
+};
+
+const applyChanges = async (
+  transaction: TaskTransaction,
+  { locked, changes }: LockedChanges,
+  { early, newHolds = [], advances }: ChangeOptions,
+): Promise<Promotions> => {
   const holds = [...newHolds, ...holdsOfDeaths(locked, changes)];
   storeHolds(transaction.sql, holds);
   const batches = batchesOf(locked, changes, holds);

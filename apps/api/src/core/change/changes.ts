@@ -61,7 +61,7 @@ export const changeOf = (locked: LockedTasks, outcome: Outcome): Change => {
 export const unlessSuperseded = ({ supersededBy, lease }: LockedTask, outcome: Outcome): Outcome => {
   if (supersededBy === null || outcome.kind === 'completed' || outcome.kind === 'deleted') return outcome;
   const cancellation = { kind: 'deleted', id: outcome.id, isCancelled: true } as const;
-  // Without a lease, the task was only reserved. It can die of its expiry, which would hold its thread.
+  // Without a lease, the task is reserved or waits at the front. It can die of its expiry, which would hold its thread.
   if (lease === null) return outcome.kind === 'dead' ? cancellation : outcome;
   return outcome.kind === 'returned' ? cancellation : { ...cancellation, failure: outcome.failure };
 };

@@ -1,5 +1,5 @@
 import { limits, type NewTask } from '@spool/contracts';
-import { deduplicate, type DedupRequest, type KnownTask } from '@spool/thread-engine';
+import { deduplicate, type DedupRequest } from '@spool/thread-engine';
 import { type AcceptedTask, digestOf, requireNoConflict, requireSameWork } from './dedup-conflicts.js';
 import { threadIn } from './insert.js';
 import { applyOutboxKeys, type FirstSending, storedOutboxKeyOf } from './outbox-keys.js';
@@ -8,7 +8,6 @@ import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import type { DedupWindow, QueueKey, StoredKeys } from '../../store/tasks/dedup-keys.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
-import { lockOrCreateThreads } from '../../store/threads/threads.js';
 
 /** The tasks of a request after their outbox keys and dedup keys were applied. */
 export interface Deduplicated extends Replacements {
@@ -70,39 +69,90 @@ const applyDedupKeys = async (
   given: readonly NewTask[],
   { open, kept }: StoredKeys,
 ): Promise<Omit<Deduplicated, 'firstSendings'>> => {
-  const keyed = given.map((task) => (windowMsOf(task, queue) === 0 ? withoutKey(queue, task) : task));
-  const known = new Map(open);
-  const tasks = withLastReplacements(keyed);
-  const candidates = [...new Set(tasks.filter(isReplacing))].flatMap((task): Candidate | [] => {
-    const older = open.get(keyOf(task)) ?? kept.get(keyOf(task));
-    return older === undefined
-      ? []
-      : { id: older.taskId, digest: older.digest, task, isWindowOpen: open.has(keyOf(task)) };
+  const tasks = given.map((task) => (windowMsOf(task, queue) === 0 ? withoutKey(queue, task) : task));
+  const sources = deduplicate(tasks.map(toDedupRequest), open).map(requireNoConflict);
+  const arrivals = mergeRepeats(tasks, sources);
+  const candidates = arrivals.flatMap(({ first, task }): Candidate | [] => {
+    const key = keyOf(task);
+    const older = isReplacing(first) ? (open.get(key) ?? kept.get(key)) : undefined;
+    if (older === undefined) return [];
+    const passesPlace = first.dedupMode === 'replace';
+    return { id: older.taskId, digest: older.digest, task, isWindowOpen: open.has(key), passesPlace };
   });
-  for (const { task } of candidates) known.delete(keyOf(task));
-  const unreplaced = sortByKeys(tasks, known);
-  if (candidates.length === 0) return { ...unreplaced, ...noReplacements };
-  // To keep the lock order, lock the threads of new and replaced tasks together, before locking any task.
-  const threads = unreplaced.fresh.flatMap((task) => threadIn(queue, task.threadId) ?? []);
-  if (threads.length > 0) lockOrCreateThreads(transaction.sql, threads);
-  const replacements = await replaceOlder(transaction, queue, candidates);
-  for (const { id, task } of replacements.replaced) known.set(keyOf(task), { taskId: id, digest: null });
-  return { ...sortByKeys(tasks, known), ...replacements };
+  const merged = arrivals.map(({ task }) => task);
+  if (candidates.length === 0) return { sources, fresh: merged, ...noReplacements };
+  const threads = merged.flatMap((task) => threadIn(queue, task.threadId) ?? []);
+  const replacements = await replaceOlder(transaction, queue, candidates, threads);
+  return { ...withoutReplaced(sources, merged, replacements.replaced), ...replacements };
+};
+
+/**
+ * Returns each new task as the later tasks of its request leave it, and as it was `first` sent. Throws `dedup_conflict`
+ * if a replacement would change the type or the thread.
+ */
+const mergeRepeats = (
+  tasks: readonly NewTask[],
+  sources: readonly AcceptedTask[],
+): { readonly first: NewTask; task: NewTask }[] => {
+  const arrivals: { readonly first: NewTask; task: NewTask }[] = [];
+  for (const [place, task] of tasks.entries()) {
+    const source = sources[place];
+    if (source?.kind === 'new') arrivals.push({ first: task, task });
+    const arrival = source?.kind === 'repeated' && isReplacing(task) ? arrivals[source.index] : undefined;
+    if (arrival === undefined) continue;
+    requireSameWork(task, arrival.task, null);
+    arrival.task = afterReplacement(arrival.task, task);
+  }
+  return arrivals;
+};
+
+/** Changes in a task of a request what a replacement changes in a stored task (D1). */
+const afterReplacement = (task: NewTask, later: NewTask): NewTask => {
+  const { payload, expiresAt, ttlMs, dedupWindowMs, scheduledAt, delayMs, maxDelayMs } = later;
+  return {
+    ...task,
+    ...(later.dedupMode === 'debounce' && { scheduledAt, delayMs, maxDelayMs }),
+    dedupMode: task.dedupMode === 'debounce' ? task.dedupMode : later.dedupMode,
+    awaited: task.awaited === true || later.awaited,
+    payload,
+    expiresAt,
+    ttlMs,
+    dedupWindowMs,
+  };
+};
+
+/** Turns the tasks that have replaced older tasks into duplicates of those, and numbers the remaining tasks again. */
+const withoutReplaced = (
+  sources: readonly AcceptedTask[],
+  tasks: readonly NewTask[],
+  replaced: readonly StoredTask[],
+): Pick<Deduplicated, 'sources' | 'fresh'> => {
+  const olderIds = new Map(replaced.map(({ task, id }) => [task, id]));
+  const fresh: NewTask[] = [];
+  const outcomes = tasks.map((task) => olderIds.get(task) ?? fresh.push(task) - 1);
+  return {
+    fresh,
+    sources: sources.map((source): AcceptedTask => {
+      const outcome = source.kind === 'known' ? source.taskId : (outcomes[source.index] ?? '');
+      if (typeof outcome === 'string') return { kind: 'known', taskId: outcome };
+      return { kind: source.kind === 'new' ? 'new' : 'repeated', index: outcome };
+    }),
+  };
 };
 
 /**
  * Returns each stored task's dedup window, the period in which tasks with the same dedup key count as duplicates. If the
  * task's `dedupMode` allows replacing, the window is extended by the task's delay, and the key is kept while the task
- * is live.
+ * may still run.
  */
 export const windowsOf = (stored: readonly StoredTask[]): DedupWindow[] =>
   stored.flatMap(({ id, task, queue, enqueuedAtMs, scheduledAtMs }) => {
     const dedup = toDedupRequest(task);
     if (dedup === null) return [];
-    const isKeptWhileLive = isReplacing(task);
-    const delayMs = isKeptWhileLive ? Math.min(limits.delayMs, Math.max(0, scheduledAtMs - enqueuedAtMs)) : 0;
+    const isKept = isReplacing(task);
+    const delayMs = isKept ? Math.min(limits.delayMs, Math.max(0, scheduledAtMs - enqueuedAtMs)) : 0;
     const expiresAtMs = enqueuedAtMs + delayMs + windowMsOf(task, queue);
-    return { ...dedup, queueId: queue.id, taskId: id, expiresAtMs, isKeptWhileLive };
+    return { ...dedup, queueId: queue.id, taskId: id, expiresAtMs, isKept };
   });
 
 export const windowMsOf = (task: NewTask, queue: QueueRecord): number =>
@@ -124,29 +174,13 @@ const withoutKey = ({ name }: QueueRecord, task: NewTask): NewTask => {
 /** Returns a task's dedup key. Defaults to the empty string, which is never a valid key. */
 const keyOf = ({ dedupKey = '' }: NewTask): string => dedupKey;
 
-const sortByKeys = (
-  tasks: readonly NewTask[],
-  known: ReadonlyMap<string, KnownTask>,
-): Pick<Deduplicated, 'sources' | 'fresh'> => {
-  const sources = deduplicate(tasks.map(toDedupRequest), known).map(requireNoConflict);
-  return { sources, fresh: tasks.filter((_task, index) => sources[index]?.kind === 'new') };
-};
-
-/**
- * Resolves replacements within one batch. For each dedup key, the last task whose `dedupMode` asks to replace is
- * substituted for every task with that key. The list keeps its length.
- */
-export const withLastReplacements = (tasks: readonly NewTask[]): NewTask[] => {
-  const lastOfKey = new Map(tasks.filter(isReplacing).map((task) => [keyOf(task), task]));
-  return tasks.map((task) => {
-    const last = lastOfKey.get(keyOf(task)) ?? task;
-    requireSameWork(last, task, null);
-    return last;
-  });
-};
-
 /** Returns a task's dedup key with a hash of its payload, type and thread. Null if the task has no dedup key. */
 export const toDedupRequest = (task: NewTask): DedupRequest | null =>
   task.dedupKey === undefined
     ? null
-    : { key: task.dedupKey, digest: digestOf(task), isKeyEnough: task.dedupMatch === 'key' };
+    : {
+        key: task.dedupKey,
+        digest: digestOf(task),
+        isKeyEnough: task.dedupMatch === 'key',
+        isReplacing: isReplacing(task),
+      };

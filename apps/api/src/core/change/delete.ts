@@ -107,6 +107,6 @@ export const deleteDeadTasks = async (
 const countDeletedDead = ({ counters, joins }: TaskTransaction, dead: readonly DeadTaskRecord[]): void => {
   for (const task of dead) {
     counters.add(task.queueId, 'dead', -1);
-    joins.add(task, { dead: -1, inDlq: -1, removed: 1 });
+    joins.add(task, { dead: -1, inDlq: -1, removed: 1, deletedDead: 1 });
   }
 };

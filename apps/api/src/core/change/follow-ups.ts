@@ -27,9 +27,17 @@ const arrivalAfter = (
 ): Arrival & { readonly payload: string } => {
   const arrival = arrivalOf(queue, task);
   const traceparent = arrival.attributes.traceparent ?? origin.traceparent;
+  // Another queue has its own keys, which need not name the same customers (F2).
+  const limitKey = task.limitKey ?? (queue.id === origin.queueId ? origin.limitKey : null);
   return {
     ...arrival,
-    attributes: { ...arrival.attributes, traceparent, followsFrom: origin.id, joinId: origin.joinId },
+    attributes: {
+      ...arrival.attributes,
+      traceparent,
+      limitKey,
+      followsFrom: origin.id,
+      joinId: origin.joinId,
+    },
   };
 };
 

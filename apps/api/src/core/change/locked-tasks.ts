@@ -52,8 +52,10 @@ export type Outcome =
       readonly id: string;
       readonly scheduledAtMs: number;
       readonly attempt: number;
-      /** Set if a cancelled task is restored to the front of its thread, where it was before (R26). */
+      /** Set if a restored task returns to the front of its thread (R26), or a newer task takes that place (D2). */
       readonly takesFront?: boolean;
+      /** Set if the task moves because it takes the place of a cancelled task (D2). */
+      readonly isSuccessor?: true;
     }
   | {
       readonly kind: 'deleted';

@@ -1,15 +1,24 @@
-/** Applies the dedup modes `replace` and `debounce` to the live tasks that have the same dedup keys. */
+/** Applies the dedup modes `replace` and `debounce` to the older tasks that have the same dedup keys. */
 import { derivedIdempotencyKey, type NewTask } from '@spool/contracts';
-import { debouncedAtMs, decideReplacement, decideSuperseding, expiryOf } from '@spool/thread-engine';
+import { debouncedAtMs, decideSuperseding, expiryOf, type OlderTask } from '@spool/thread-engine';
+import { TransactionConflict } from '../../database/database-error.js';
+import { idsOf } from '../../shared/collections.js';
+import { lockDead } from '../../store/dead-tasks/dead-tasks.js';
 import { hasReserved } from '../../store/leases/leases.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import { updateExpiries } from '../../store/tasks/expiry-checks.js';
+import { lockFinished } from '../../store/tasks/finished-tasks.js';
+import { findRunnable, type RunnableTask, type SupersededTask } from '../../store/tasks/superseded-tasks.js';
 import type { TaskInsert } from '../../store/tasks/task-inserts.js';
+import type { TaskTable } from '../../store/tasks/task-views.js';
 import { updatePayloads } from '../../store/tasks/tasks.js';
+import { lockOrCreateThreads, type ThreadIdentity } from '../../store/threads/threads.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks } from './change-tasks.js';
 import { digestOf, isSameWork, requireSameWork } from './dedup-conflicts.js';
-import { loadLockedTasks, type LockedTask, type LockedTasks, type Outcome } from './locked-tasks.js';
+import { type LockedTask, type LockedTasks, lockLocated, type Outcome } from './locked-tasks.js';
+import { cancellationOf } from './superseded-outcomes.js';
+import { type Place, vacatePlaces } from './vacated-places.js';
 
 /** A task from an enqueue request, with the id of the row that it created or replaced. */
 export interface StoredTask extends Pick<TaskInsert, 'enqueuedAtMs' | 'scheduledAtMs'> {
@@ -25,14 +34,18 @@ export interface Candidate {
   /** The digest of the older task's content, if it is known. */
   readonly digest: string | null;
   readonly isWindowOpen: boolean;
+  /** Whether the key's first replacing task in the request has the mode `replace`. */
+  readonly passesPlace: boolean;
 }
 
-/** An older task that could not be replaced, and that the new `task` supersedes (D2). */
-export interface Superseded {
-  readonly id: string;
+/** An older task that could not be replaced, and that the new `task` supersedes (D2, D5). */
+export interface Superseded extends Omit<SupersededTask, 'newerId'> {
   readonly task: NewTask;
   readonly queueId: number;
+  /** Whether this enqueue cancels the older task. */
   readonly isCancelled: boolean;
+  /** The place in the thread that the cancelled task leaves to `task`. */
+  readonly place?: Place | undefined;
 }
 
 interface Replaced extends StoredTask {
@@ -45,59 +58,110 @@ export interface Replacements {
   readonly superseded: readonly Superseded[];
 }
 
+/** The older tasks by the ids that their keys refer to. The live ones are also in `locked`. */
+interface LockedOlder {
+  readonly older: ReadonlyMap<string, RunnableTask>;
+  readonly locked: LockedTasks | null;
+}
+
+/** Locks the older tasks in any state. Throws {@link TransactionConflict} if one has moved to another table meanwhile. */
+const lockOlder = async (
+  transaction: TaskTransaction,
+  ids: readonly string[],
+  newThreads: readonly ThreadIdentity[],
+): Promise<LockedOlder> => {
+  const { sql } = transaction;
+  const older = await findRunnable(sql, ids);
+  if (older.size === 0) return { older, locked: null };
+  const tasksIn = (wanted: TaskTable) => [...older.values()].filter(({ table }) => table === wanted);
+  const dead = await lockDead(sql, idsOf(tasksIn('dead_tasks')));
+  // To keep the lock order, lock the threads of new and older tasks together, before locking any task.
+  if (newThreads.length > 0) lockOrCreateThreads(sql, newThreads);
+  const locked = await lockLocated(transaction, { locations: tasksIn('tasks'), forwardTargets: null });
+  const cancelled = await lockFinished(sql, idsOf(tasksIn('finished_tasks')));
+  const lockedIn = { tasks: locked.tasks, dead_tasks: dead, finished_tasks: cancelled };
+  const goneIds = [...older].flatMap(([first, { id, table }]) =>
+    lockedIn[table].has(id) && (cancelled.get(id)?.state ?? 'CANCELLED') === 'CANCELLED' ? [] : first,
+  );
+  // Most such tasks have just completed, and then nothing is left to supersede.
+  if ((await findRunnable(sql, goneIds)).size > 0)
+    throw new TransactionConflict('An older task moved meanwhile.');
+  for (const id of goneIds) older.delete(id);
+  return { older, locked };
+};
+
+const stateOf = ({ leases }: LockedTasks, live: LockedTask | undefined): OlderTask['state'] => {
+  if (live === undefined) return 'ended';
+  return live.lease !== null || hasReserved(leases.get(live.threadKey ?? ''), live.id)
+    ? 'with-worker'
+    : 'waiting';
+};
+
 /**
  * Replaces the older tasks that have not started, and cancels the other waiting ones. The caller inserts a new task for
- * each candidate that replaced none, and then stores its id in the task that it supersedes.
+ * each candidate that replaced none, and then stores its id in the task that it supersedes. `newThreads` has the
+ * threads of all tasks that the caller may insert.
  */
 export const replaceOlder = async (
   transaction: TaskTransaction,
   queue: QueueRecord,
   candidates: readonly Candidate[],
+  newThreads: readonly ThreadIdentity[],
 ): Promise<Replacements> => {
-  const ids = candidates.map(({ id }) => id);
-  const locked = await loadLockedTasks(transaction, ids, { areLeased: false });
+  const { older: found, locked } = await lockOlder(transaction, idsOf(candidates), newThreads);
   const replaced: Replaced[] = [];
   const superseded: Superseded[] = [];
-  for (const { id, task, digest, isWindowOpen } of candidates) {
-    const older = locked.tasks.get(id);
+  if (locked === null) return { replaced, superseded };
+  for (const candidate of candidates) {
+    const { task, isWindowOpen, passesPlace } = candidate;
+    const older = found.get(candidate.id);
     if (older === undefined) continue;
-    const isReserved = hasReserved(locked.leases.get(older.threadKey ?? ''), id);
+    const { id, queueId, table } = older;
+    const live = locked.tasks.get(id);
     const decision = decideSuperseding({
+      state: stateOf(locked, live),
+      mayHaveRun: live === undefined || live.attempt > 0 || live.isPossiblyRun,
+      isDisplaced: live?.restartedFrom !== null || queueId !== queue.id,
       isSameWork: isSameWork(task, older),
       isInJoin: older.joinId !== null,
-      isWithWorker: older.lease !== null || isReserved,
+      isWindowOpen,
     });
-    // After the window, the key only serves to find a task that must not run after the new one.
-    if (!isWindowOpen && decision === 'leave') continue;
-    const mayHaveRun = older.isPossiblyRun || isReserved;
-    const scheduledAtMs =
-      older.queueId === queue.id
-        ? decideReplacement({ mayHaveRun, ...older }, debounceOf(task, older, locked.nowMs))
-        : null;
-    if (scheduledAtMs !== null) {
-      requireSameWork(task, older, id);
-      // The handler of a released task may have spent its key, and the other system would then ignore the new payload.
-      const isKeySpent = older.wasReleased && digest !== digestOf(task);
-      const newKey = isKeySpent
-        ? derivedIdempotencyKey(id, Math.max(locked.nowMs, older.enqueuedAtMs + 1))
-        : null;
-      replaced.push({ id, task, queue, scheduledAtMs, enqueuedAtMs: locked.nowMs, newKey });
-    } else if (decision !== 'leave')
-      superseded.push({ id, task, queueId: older.queueId, isCancelled: decision === 'cancel' });
+    if (decision === 'replace' && live !== undefined)
+      replaced.push(replacedBy(candidate, live, queue, locked.nowMs));
+    else if (decision === 'cancel')
+      superseded.push({ id, task, queueId, passesPlace, table: 'finished_tasks', isCancelled: true });
+    else if (decision === 'mark')
+      superseded.push({ id, task, queueId, passesPlace, table, isCancelled: false });
   }
+  const leaving = superseded.filter(({ isCancelled, passesPlace }) => isCancelled && passesPlace);
+  const places = vacatePlaces(
+    transaction.sql,
+    locked,
+    leaving.flatMap(({ id }) => locked.tasks.get(id) ?? []),
+  );
   await writeReplacements(transaction, locked, { replaced, superseded });
-  return { replaced, superseded };
+  return { replaced, superseded: superseded.map((one) => ({ place: places.get(one.id), ...one })) };
 };
 
-/** The time to which `task` moves the older task. Null unless its mode is `debounce`. */
-const debounceOf = (task: NewTask, older: LockedTask, nowMs: number): number | null =>
-  task.dedupMode === 'debounce'
-    ? debouncedAtMs({
-        requestedAtMs: task.scheduledAt ?? nowMs + (task.delayMs ?? 0),
-        firstEnqueuedAtMs: older.enqueuedAtMs,
-        maxDelayMs: task.maxDelayMs,
-      })
-    : null;
+/** Throws `dedup_conflict` if the type or the thread would change. */
+const replacedBy = (
+  { task, digest }: Candidate,
+  older: LockedTask,
+  queue: QueueRecord,
+  nowMs: number,
+): Replaced => {
+  const { id, enqueuedAtMs: firstEnqueuedAtMs } = older;
+  requireSameWork(task, older, id);
+  const requestedAtMs = task.scheduledAt ?? nowMs + (task.delayMs ?? 0);
+  const scheduledAtMs =
+    task.dedupMode === 'debounce'
+      ? debouncedAtMs({ requestedAtMs, firstEnqueuedAtMs, maxDelayMs: task.maxDelayMs })
+      : older.scheduledAtMs;
+  // A worker may have had the task and spent its key, and the other system would then ignore the new payload.
+  const newKey =
+    digest === digestOf(task) ? null : derivedIdempotencyKey(id, Math.max(nowMs, firstEnqueuedAtMs + 1));
+  return { id, task, queue, scheduledAtMs, enqueuedAtMs: nowMs, newKey };
+};
 
 const writeReplacements = async (
   transaction: TaskTransaction,
@@ -116,8 +180,6 @@ const writeReplacements = async (
   const moves = replaced
     .filter(({ task }) => task.dedupMode === 'debounce')
     .map(({ id, scheduledAtMs }): Outcome => ({ kind: 'returned', id, scheduledAtMs, attempt: 0 }));
-  const cancellations = superseded
-    .filter(({ isCancelled }) => isCancelled)
-    .map(({ id }): Outcome => ({ kind: 'deleted', id, isCancelled: true }));
+  const cancellations = idsOf(superseded.filter(({ isCancelled }) => isCancelled)).map(cancellationOf);
   await changeTasks(transaction, locked, [...moves, ...cancellations]);
 };

@@ -6,6 +6,8 @@ import { waitStartMsOf } from '../../shared/wait-start.js';
 import { type Lease, passLeases } from '../../store/leases/leases.js';
 import { markClaimed } from '../../store/claim/ready-index.js';
 import { readStandingIds } from '../../store/claim/reservations.js';
+import { findSuperseded } from '../../store/tasks/superseded-tasks.js';
+import { changeTasks } from './change-tasks.js';
 import {
   loadLockedTasks,
   locateLeased,
@@ -19,6 +21,7 @@ import { admissionOf, followUpsOf, lockFollowUpTargets } from './follow-up-targe
 import { enqueueFollowUps } from './follow-ups.js';
 import { type Admission, type NamedMember, orderReports, type ReportedLease } from './report-order.js';
 import { endedLeaseOf, type SettleItem, settleLocked, type SettleResult } from './settle.js';
+import { cancellationOf } from './superseded-outcomes.js';
 import { refusalOf, withTokenStates } from './token-states.js';
 
 /** What workers report: the tasks that they settle and, with lookahead, the tasks that they are now running (A3). */
@@ -108,6 +111,7 @@ const applyInOrder = async (
   const advances = advancesOf(locked, ordered.leases);
   const settled = await settleLocked(transaction, locked, accepted, { early, advances });
   const confirmed = await passNamedLeases(transaction, locked, ordered.leases);
+  await cancelHandedBack(transaction, ordered.leases);
   const results = follow === undefined ? settled : await follow(accepted, settled);
   const confirmations = await confirmLeases(transaction, locked, confirmed);
   const resultOf = new Map(accepted.map((item, place) => [item, results[place]]));
@@ -202,6 +206,24 @@ const passNamedLeases = async (
     lasting.map(({ lease, after }) => ({ ...after, keepsProgress: after.taskId === lease.taskId })),
   );
   return confirmed;
+};
+
+/** Cancels the superseded tasks that workers hand back while their leases go on (D2). */
+const cancelHandedBack = async (
+  transaction: TaskTransaction,
+  leases: readonly ReportedLease[],
+): Promise<void> => {
+  const handedBack = leases
+    .filter(({ named }) => named.some(({ handBack }) => handBack))
+    .flatMap(({ lease, ids, settledIds }) =>
+      ids.length === 0
+        ? []
+        : (lease.reservation?.ids ?? []).filter((id) => id !== ids[0] && !settledIds.includes(id)),
+    );
+  const ids = await findSuperseded(transaction.sql, handedBack);
+  if (ids.length === 0) return;
+  const locked = await loadLockedTasks(transaction, ids, { areLeased: false });
+  await changeTasks(transaction, locked, [...locked.tasks.keys()].map(cancellationOf));
 };
 
 /** Builds the responses to `running` items, which tell each worker which reserved members it may still start. */

@@ -22,13 +22,14 @@ import { readFirstTokens } from '../../store/dead-tasks/first-runs.js';
 import { keepJoinsOpen } from '../../store/joins/joins.js';
 import { type CoveredTask, storeUndone } from '../../store/operations/operation-tasks.js';
 import { lockQueuesShared, type QueueRecord } from '../../store/queues/queues.js';
+import { markRestarted } from '../../store/tasks/superseded-tasks.js';
 import { idempotencyKeyOf } from '../../store/tasks/task-attributes.js';
 import { knownIds } from '../../store/tasks/task-inserts.js';
 import type { HoldRecord } from '../../store/threads/thread-holds.js';
 import { loadLockedTasks, type LockedTask, type LockedTasks } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks, holdOfDeath } from './change-tasks.js';
-import { type Arrival, joinThreads, placeTasks, threadIn } from './insert.js';
+import { type Arrival, joinThreads, type Placement, placeTasks, threadIn } from './insert.js';
 import { insertCopies } from './task-copies.js';
 
 export type RestartableTask = DeadTaskRecord & FirstRun;
@@ -112,6 +113,7 @@ export const restartDead = async (
     ...edited,
   }));
   const ids = await insertCopies(sql, copies, readDeadPayloads);
+  passMarks(sql, dead, placement, ids);
   await joinThreads(transaction, placement, knownIds(ids));
   const restarted = copies.map(({ sourceId: id, scheduledAtMs }, index) => ({
     id,
@@ -124,6 +126,30 @@ export const restartDead = async (
   for (const { queueId } of dead) counters.add(queueId, 'dead', -1);
   return restarted;
 };
+
+/**
+ * Keeps a superseded task superseded through its restart (D5). If the restart ends a hold, the newer task waits behind
+ * it, and would pass it during a backoff unless the retry blocks the thread. Such a restart is not retried.
+ */
+const passMarks = (
+  sql: Sql,
+  dead: readonly DeadTaskRecord[],
+  { tasks, threads }: Placement<Arrival>,
+  newIds: readonly string[],
+): void =>
+  markRestarted(
+    sql,
+    tasks.flatMap(({ arrival: { thread, queue } }, index) => {
+      const { id, supersededBy: newerId = null } = dead[index] ?? {};
+      if (newerId === null) return [];
+      const endsHold = threads.get(thread?.key ?? '')?.deadTaskId === id;
+      return {
+        id: newIds[index] ?? '',
+        newerId,
+        hasOneAttempt: endsHold && queue.configuration.retryOrder !== 'block',
+      };
+    }),
+  );
 
 const arrivalOfDead = (
   dead: DeadTaskRecord,
@@ -193,7 +219,12 @@ export const undoRestarts = async (
   });
   await returnToDead(
     sql,
-    returning.map(({ taskId, sinceMs, group }) => ({ id: taskId, diedAtMs: sinceMs, group })),
+    returning.map(({ taskId, newId, sinceMs, group }) => ({
+      id: taskId,
+      diedAtMs: sinceMs,
+      group,
+      supersededBy: locked.tasks.get(newId)?.supersededBy ?? null,
+    })),
   );
   await deleteFinished(
     sql,

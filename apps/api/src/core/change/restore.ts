@@ -16,22 +16,31 @@ import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks } from './change-tasks.js';
 import { threadIn } from './insert.js';
 
+export interface Restoration {
+  readonly restoredIds: ReadonlySet<string>;
+  /** The tasks that stay cancelled, because newer tasks supersede them. */
+  readonly supersededIds: ReadonlySet<string>;
+}
+
 /**
- * Restores cancelled tasks to ENQUEUED with their old ids, times and attempts, and returns their ids (R26). A task is
- * skipped unless it is in the queue that `queueIdOfTask` gives. Throws {@link TransactionConflict} if another
- * transaction restores or deletes a task before it is locked.
+ * Restores cancelled tasks to ENQUEUED with their old ids, times and attempts (R26). A task is skipped unless it is in
+ * the queue that `queueIdOfTask` gives. A superseded task is skipped unless the tasks `areNamed` (D5). Throws
+ * {@link TransactionConflict} if another transaction restores, supersedes or deletes a task before it is locked.
  */
 export const restoreCancelled = async (
   transaction: TaskTransaction,
   queueIdOfTask: ReadonlyMap<string, number>,
-): Promise<Set<string>> => {
+  { areNamed }: { readonly areNamed: boolean },
+): Promise<Restoration> => {
   const { sql, counters } = transaction;
-  const cancelled = (await readCancelled(sql, [...queueIdOfTask.keys()])).filter(
+  const found = (await readCancelled(sql, [...queueIdOfTask.keys()])).filter(
     ({ id, queueId }) => queueIdOfTask.get(id) === queueId,
   );
+  const supersededIds = new Set(areNamed ? [] : idsOf(found.filter(({ isSuperseded }) => isSuperseded)));
+  const cancelled = found.filter(({ id }) => !supersededIds.has(id));
   const pinnedIds = new Set(idsOf(cancelled.filter(({ wasPinned }) => wasPinned)));
   const ids = await insertAsWaiting(transaction, cancelled);
-  if (ids.length === 0) return new Set();
+  if (ids.length === 0) return { restoredIds: new Set(), supersededIds };
   const locked = await loadLockedTasks(transaction, ids, { areLeased: false });
   const tasks = [...locked.tasks.values()];
   for (const { queueId, joinId } of tasks) {
@@ -52,11 +61,18 @@ export const restoreCancelled = async (
   );
   // Lock the CANCELLED records only now, because `finished_tasks` comes after `tasks` in the lock order.
   const finished = await lockFinished(sql, ids);
-  if (ids.some((id) => !locked.tasks.has(id) || finished.get(id)?.state !== 'CANCELLED'))
-    throw new TransactionConflict('A task to be restored moved meanwhile.');
+  for (const { id, isSuperseded } of cancelled.filter((task) => ids.includes(task.id))) {
+    const record = finished.get(id);
+    if (
+      !locked.tasks.has(id) ||
+      record?.state !== 'CANCELLED' ||
+      (record.supersededBy !== null) !== isSuperseded
+    )
+      throw new TransactionConflict('A task to be restored changed meanwhile.');
+  }
   deleteAwaitedOutcomes(sql, ids);
   await deleteFinished(sql, ids);
-  return new Set(ids);
+  return { restoredIds: new Set(ids), supersededIds };
 };
 
 /**

@@ -42,6 +42,8 @@ interface TouchedJoin {
   readonly queueId: number;
   /** How many fewer tasks the join waits for after the change. */
   readonly lost: number;
+  /** How many of the selected tasks keep the join open, because they end without completing. */
+  readonly blocking: number;
   readonly closes: boolean;
 }
 
@@ -62,13 +64,25 @@ const readTouchedJoins = async (sql: Sql, groups: readonly SelectedOfJoin[]): Pr
       readJoinTotals(sql, idsOf(batch)),
     ]);
     for (const { id, count, live = 0, inDlq = 0 } of batch) {
-      const { state: joinState, waitsForDead = false, queueId = 0 } = joins.get(id) ?? {};
+      const {
+        state: joinState,
+        waitsForDead = false,
+        needsCompletion = false,
+        queueId = 0,
+      } = joins.get(id) ?? {};
       const before = totals.get(id) ?? noJoinTotals;
       const isOpen = joinState === 'open';
-      const lost = isOpen ? live + (waitsForDead ? inDlq : 0) : 0;
-      const closes =
-        lost > 0 && isJoinOver({ live: before.live - live, inDlq: before.inDlq - inDlq, waitsForDead });
-      touched.push({ id, count, isOpen, queueId, lost, closes });
+      const blocking = isOpen && needsCompletion ? live : 0;
+      const lost = isOpen ? live - blocking + (waitsForDead ? inDlq : 0) : 0;
+      const after = {
+        live: before.live - live,
+        dead: before.dead - inDlq,
+        inDlq: before.inDlq - inDlq,
+        removed: before.removed + live + inDlq,
+        deletedDead: before.deletedDead + inDlq,
+      };
+      const closes = lost > 0 && isJoinOver({ ...after, waitsForDead, needsCompletion });
+      touched.push({ id, count, isOpen, queueId, lost, blocking, closes });
     }
   }
   return touched;
@@ -89,6 +103,7 @@ const effectsOfLeaving = (
   coveredQueueIds: Change['coveredQueueIds'],
 ): SideEffects => ({
   leaveJoin: sumOf(joins, 'lost'),
+  blockJoin: sumOf(joins, 'blocking'),
   closedJoins: sampled(
     idsOf(joins.filter(({ closes, queueId }) => closes && (coveredQueueIds?.includes(queueId) ?? true))),
   ),

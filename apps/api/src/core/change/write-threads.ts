@@ -42,7 +42,23 @@ export const writeThreads = async (work: Work, early?: EarlyChoice): Promise<Pro
     ...work.changes.map(({ task: { threadKey }, queue }) => ({ threadKey, queue })),
     ...promotions.values(),
   ]);
-  return promotions;
+  return withSuccessors(work, promotions, returned);
+};
+
+/** Adds the tasks that became heads by taking a cancelled task's place, because responses name them too (D2). */
+const withSuccessors = (
+  { changes }: Work,
+  promotions: Promotions,
+  returned: ReadonlyMap<string, TaskUpdate>,
+): Promotions => {
+  const heads = changes
+    .filter((change) => change.kind === 'returned' && change.isSuccessor === true)
+    .flatMap(({ id, queue, task: member, task: { threadKey } }) => {
+      const eligibleAtMs = returned.get(id)?.eligibleAtMs ?? null;
+      if (threadKey === null || eligibleAtMs === null) return [];
+      return [[threadKey, { threadKey, member, queue, eligibleAtMs }] as const];
+    });
+  return heads.length === 0 ? promotions : new Map([...promotions, ...heads]);
 };
 
 /**

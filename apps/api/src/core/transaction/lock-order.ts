@@ -6,8 +6,8 @@
  * There are two exceptions:
  * - A claim may lock `tasks` after `leases` (in an exchange), `breakers`, `rate_buckets` and `suspect_holders`. That is
  *   safe, because it skips locked tasks instead of waiting for them.
- * - Choosing a thread's head may lock another task of the locked thread after `leases`. Only a claim can hold that
- *   task's lock, and a claim never waits for a thread.
+ * - Choosing a thread's head, or ending a superseded task, may lock another task of the locked thread after `leases`.
+ *   Only a claim can hold that task's lock, and a claim never waits for a thread.
  *
  * A claim inserts its leases last. Nobody else locks those rows, but a gap lock would block the insert. READ COMMITTED
  * has such locks in one case: while a transaction is in an `INSERT … ON DUPLICATE KEY UPDATE`, MySQL turns its row locks

@@ -56,7 +56,7 @@ const titles: Readonly<Record<HealthProblemKind, string>> = {
   'failing-worker': 'A worker is failing',
   'full-queue': 'Room for tasks is running out',
   'expired-tasks': 'Tasks are expiring',
-  'blocked-join': 'A join waits for dead tasks',
+  'blocked-join': 'A join is blocked',
   'lost-commits': 'The database has lost confirmed changes',
   'old-snapshot': 'The database keeps an old snapshot',
   'silent-worker': 'A worker is silent',

@@ -1,8 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { batchesWithin, type EndedJoin } from '@spool/contracts';
+import { batchesWithin } from '@spool/contracts';
 import { isJoinOver } from '@spool/thread-engine';
 import type { Logger } from 'pino';
-import { arrivalOf, insertPlaced, placeTasks } from '../../core/change/insert.js';
 import { JobBatches } from '../../core/batching/job-batches.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
@@ -15,18 +14,12 @@ import {
   type JoinTotals,
   readJoinTotals,
 } from '../../store/joins/join-counts.js';
-import {
-  type JoinRecord,
-  lockJoin,
-  readFinalPayload,
-  readJoins,
-  storeClosed,
-} from '../../store/joins/joins.js';
-import { lockQueuesShared, type QueueRecord } from '../../store/queues/queues.js';
+import { type JoinRecord, readJoins } from '../../store/joins/joins.js';
 import { findUntakenJoins } from '../../store/sql/untaken-work.js';
 import type { RowSet } from '../../store/sql/row-sets.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { Metrics } from '../../telemetry/metrics.js';
+import { closeJoin, lockForClosing } from './close-join.js';
 
 const joinsPerRead = 500;
 const walkEveryMs = 500;
@@ -36,8 +29,9 @@ const joinsPerRound = 100;
 
 type DueJoin = Pick<JoinRecord, 'id' | 'queueId' | 'finalQueueId'>;
 
-const isOver = ({ state, waitsForDead }: JoinRecord, totals: JoinTotals): boolean =>
-  isJoinOver({ ...totals, waitsForDead: waitsForDead && state === 'open' });
+/** A deleted join has no final task, so it waits only for its live tasks. */
+const isOver = (join: JoinRecord, totals: JoinTotals): boolean =>
+  join.state === 'open' ? isJoinOver({ ...join, ...totals }) : totals.live === 0;
 
 /**
  * Enqueues the final tasks of joins (J2). Each replica checks the joins whose counts it has changed. It also scans all
@@ -63,11 +57,9 @@ export class CloseJoins implements Job {
     this.batches = new JobBatches(transactions, {
       keyOf: ({ id }) => id,
       run: async (joins, patience) => {
-        for (const { id, finalQueueId } of joins)
+        for (const join of joins)
           if (
-            await transactions.run({ kind: 'join', ...patience }, (transaction) =>
-              closeIn(transaction, id, finalQueueId),
-            )
+            await transactions.run({ kind: 'join', ...patience }, (transaction) => closeIn(transaction, join))
           )
             this.closed.inc();
         return joins.length;
@@ -126,47 +118,15 @@ export class CloseJoins implements Job {
   }
 }
 
-/**
- * Closes a join whose tasks have all ended, and returns whether it enqueued the final task. Restarting a dead task of
- * the join takes the same row lock, so counts read under that lock cannot miss a restart.
- */
-const closeIn = async (transaction: TaskTransaction, id: string, finalQueueId: number): Promise<boolean> => {
-  const { sql } = transaction;
-  const [queues, join, totals] = await Promise.all([
-    lockQueuesShared(sql, [finalQueueId]),
-    lockJoin(sql, id),
-    readJoinTotals(sql, [id]).then((found) => found.get(id)),
-  ]);
+/** Closes a join if it is over, and returns whether it enqueued the final task. */
+const closeIn = async (transaction: TaskTransaction, due: DueJoin): Promise<boolean> => {
+  const { join, totals, finalQueue } = await lockForClosing(transaction, due);
   if (totals === undefined) return false;
   // The join is already closed or deleted, so only remove its leftover count rows. Such rows appear when one of its
   // dead tasks is deleted later.
   if (join?.closedAtMs !== null) {
-    deleteJoinCounts(sql, id);
+    deleteJoinCounts(transaction.sql, due.id);
     return false;
   }
-  if (!isOver(join, totals)) return false;
-  const { inDlq: _, ...counts } = totals;
-  const ended = { id, name: join.name, counts };
-  const taskId =
-    join.state === 'open' ? await enqueueFinalTask(transaction, join, queues.get(finalQueueId), ended) : null;
-  storeClosed(sql, id, taskId, counts);
-  deleteJoinCounts(sql, id);
-  return taskId !== null;
-};
-
-const enqueueFinalTask = async (
-  transaction: TaskTransaction,
-  { id, finalTask, createdAtMs }: JoinRecord,
-  queue: QueueRecord | undefined,
-  ended: EndedJoin,
-): Promise<string> => {
-  if (queue === undefined)
-    throw new Error(`The queue of the final task of join ${id} is gone: delete the join.`);
-  const arrival = arrivalOf(queue, { ...finalTask, payload: await readFinalPayload(transaction.sql, id) });
-  // Copy the join's creation time to the final task. An erasure by time also selects final tasks by when their join was
-  // created, and the join itself may be gone by then (R32).
-  const attributes = { ...arrival.attributes, endedJoin: JSON.stringify({ ...ended, createdAtMs }) };
-  const placement = await placeTasks(transaction, [{ ...arrival, attributes }]);
-  const [taskId = ''] = await (await insertPlaced(transaction, placement, { needsIds: true })).all();
-  return taskId;
+  return isOver(join, totals) && (await closeJoin(transaction, join, totals, finalQueue)) !== null;
 };

@@ -22,6 +22,11 @@ export class JoinsController {
     return this.joins.explain(params.id, caller, reads);
   }
 
+  @Serves(routes.closeJoin)
+  close({ params, audit }: Call<typeof routes.closeJoin>) {
+    return this.joins.close(params.id, audit);
+  }
+
   @Serves(routes.deleteJoin)
   delete({ params, audit }: Call<typeof routes.deleteJoin>) {
     return this.joins.delete(params.id, audit);

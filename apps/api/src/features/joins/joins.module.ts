@@ -19,9 +19,10 @@ export const joinsJobs = [CloseJoins, PruneJoins, RecountJoins];
  * follow-ups of the accepted completions before it claims the next task of any thread (`follow-ups.ts`).
  *
  * A transaction that changes tasks of a join also updates the join's counts in `join_counts`. Those counts are split
- * into shards, and the transaction uses the same shard as for the queue's counters. A job closes a join whose sum of
- * live tasks is 0 (`features/joins/close-joins.job.ts`). The job reads that sum under the lock of the join's row.
- * Restarting or restoring a task takes the same lock.
+ * into shards, and the transaction uses the same shard as for the queue's counters. A job closes a join whose counts
+ * show that its work is done (`features/joins/close-joins.job.ts`). The job reads them under the lock of the join's row.
+ * Restarting or restoring a task takes the same lock. Retention keeps a join's completed tasks
+ * (`features/retention/kept-tasks.ts`).
  *
  * `features/tasks/chain-reader.ts` reads a task's chain of follow-ups from the links in the task rows, one level at a
  * time.

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
+  counted,
   type Join,
   joinCause,
   type JoinExplanation,
@@ -7,6 +8,8 @@ import {
   limits,
   type Page,
 } from '@spool/contracts';
+import { countAbandoned, isJoinBlocked } from '@spool/thread-engine';
+import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -17,9 +20,10 @@ import { SpoolError } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/access/audit-log.js';
 import { countJoinCauses } from '../../store/joins/join-causes.js';
-import { noJoinTotals, readJoinTotals } from '../../store/joins/join-counts.js';
+import { noJoinTotals, readJoinTotals, shownCounts } from '../../store/joins/join-counts.js';
 import { type JoinRecord, listJoins, lockJoin, readJoins, storeDeleted } from '../../store/joins/joins.js';
 import { readVisibleQueues, visibleQueueIds } from '../../store/queues/queues.js';
+import { closeJoin, lockForClosing } from './close-join.js';
 
 const joinNotFound = (id: string): SpoolError =>
   new SpoolError(
@@ -27,11 +31,12 @@ const joinNotFound = (id: string): SpoolError =>
     `There is no join ${id}: it never existed, was deleted, or its retention ended.`,
   );
 
-/** Reads, explains and deletes joins. To see a join, a caller needs access to the queue in which it was created. */
+/** Reads, explains, closes and deletes joins. To see a join, a caller needs access to the queue in which it was created. */
 @Injectable()
 export class JoinsService {
   constructor(
     private readonly database: Database,
+    private readonly transactions: TaskTransactions,
     private readonly cursors: Cursors,
   ) {}
 
@@ -77,8 +82,37 @@ export class JoinsService {
       ]
         .filter(({ queue }) => coversQueue(caller, queue))
         .sort((left, right) => order.indexOf(left.code) - order.indexOf(right.code));
-      const counted = causes.reduce((sum, { count }) => sum + count, 0);
-      return { causes, others: Math.max(0, live + dead - counted) };
+      const listed = causes.reduce((sum, { count }) => sum + count, 0);
+      return { causes, others: Math.max(0, live + dead - listed) };
+    });
+  }
+
+  /**
+   * Enqueues the final task of a join although its tasks have not all completed (J3). A closed join stays as it is.
+   * Throws `join_not_found`, or `conflict` if the join has live tasks.
+   */
+  close(id: string, audit: AuditContext): Promise<Join> {
+    return this.transactions.run({ kind: 'join' }, async (transaction) => {
+      const { sql } = transaction;
+      const seen = (await readJoins(sql, [id])).get(id);
+      if (seen === undefined) throw joinNotFound(id);
+      const { join, totals = noJoinTotals, finalQueue } = await lockForClosing(transaction, seen);
+      const shown = await findVisible(sql, id, join ?? undefined, audit.caller);
+      if (join?.state !== 'open') return shown;
+      if (totals.live > 0)
+        throw new SpoolError(
+          'conflict',
+          `Join ${id} still has ${counted(totals.live, 'live task')}. Wait until all have ended, or cancel them.`,
+        );
+      const taskId = await closeJoin(transaction, join, totals, finalQueue);
+      const { queue, name, counts } = shown;
+      recordAudit(sql, audit, {
+        target: { type: 'join', id },
+        queue,
+        before: { name, counts },
+        after: { taskId },
+      });
+      return await findVisible(sql, id, (await readJoins(sql, [id])).get(id), audit.caller);
     });
   }
 
@@ -131,7 +165,7 @@ const toResponses = async (
   for (const { id, name, state, finalTask, ...record } of records) {
     const queue = queues.get(record.queueId)?.name;
     if (queue === undefined || state === 'deleted') continue;
-    const { inDlq: _, ...counts } = totals.get(id) ?? noJoinTotals;
+    const progress = { ...record, ...(totals.get(id) ?? noJoinTotals) };
     const finalQueue = queues.get(record.finalQueueId)?.name ?? null;
     const { type = null, threadId = null } = finalQueue === null ? {} : finalTask;
     responses.set(id, {
@@ -140,7 +174,9 @@ const toResponses = async (
       queue,
       state,
       waitForDead: record.waitsForDead,
-      counts: record.counts ?? counts,
+      counts: record.counts ?? shownCounts(progress),
+      blocked: isJoinBlocked(progress) || undefined,
+      abandoned: countAbandoned(progress) > 0 ? countAbandoned(progress) : undefined,
       finalTask: { queue: finalQueue, type, threadId },
       createdAt: isoTime(record.createdAtMs),
       closedAt: isoTimeOrNull(record.closedAtMs) ?? undefined,

@@ -4,8 +4,15 @@ import type { Sql } from '../../database/pipelined-session.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { takeTurns, type Turn } from '../../scheduler/turns.js';
 import { deleteJoinTasks } from '../../store/joins/join-tasks.js';
-import { findQueuesWithJoins, fromJoins, lockClosedJoins, removeJoin } from '../../store/joins/joins.js';
+import {
+  type ClosedJoin,
+  findQueuesWithJoins,
+  fromJoins,
+  lockClosedJoins,
+  removeJoin,
+} from '../../store/joins/joins.js';
 import { readQueuesNow } from '../../store/queues/queues.js';
+import { storeJoinEnd } from '../../store/retention/joined-tasks.js';
 import type { RowSet } from '../../store/sql/row-sets.js';
 
 const joinsPerTransaction = 100;
@@ -37,17 +44,18 @@ export class PruneJoins implements Job {
 
   private prune(queueId: number, beforeMs: number): Promise<boolean> {
     return this.database.writeWithoutWaking(async (sql) => {
-      const ids = await lockClosedJoins(sql, queueId, beforeMs, joinsPerTransaction);
-      await pruneSome(sql, ids);
-      return ids.length > 0;
+      const joins = await lockClosedJoins(sql, queueId, beforeMs, joinsPerTransaction);
+      await pruneSome(sql, queueId, joins);
+      return joins.length > 0;
     });
   }
 }
 
 /** Deletes the joins' task lists, up to `rowsPerTransaction` rows. A join itself is deleted once its list is empty. */
-const pruneSome = async (sql: Sql, ids: readonly string[]): Promise<void> => {
+const pruneSome = async (sql: Sql, queueId: number, joins: readonly ClosedJoin[]): Promise<void> => {
   let rowsLeft = rowsPerTransaction;
-  for (const id of ids) {
+  for (const { id, closedAtMs } of joins) {
+    if (closedAtMs !== null) await storeJoinEnd(sql, { id, queueId, closedAtMs }, rowsLeft);
     rowsLeft -= await deleteJoinTasks(sql, id, rowsLeft);
     if (rowsLeft === 0) return;
     removeJoin(sql, id);

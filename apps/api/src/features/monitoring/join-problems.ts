@@ -5,9 +5,17 @@ import type { Check } from './check-parts.js';
 
 export const findBlockedJoins: Check = ({ blockedJoins, queues }) => {
   const visible = indexBy(queues, ({ id }) => id);
-  return blockedJoins.flatMap(({ id, name, queueId, createdAtMs, inDlq }): HealthProblem | [] => {
+  return blockedJoins.flatMap(({ id, name, queueId, createdAtMs, inDlq, abandoned }): HealthProblem | [] => {
     const queue = visible.get(queueId)?.name;
     if (queue === undefined) return [];
+    const causes = [
+      inDlq > 0 && counted(inDlq, 'dead task'),
+      abandoned > 0 && `${counted(abandoned, 'task')} that ended without completing`,
+    ];
+    const remedy =
+      abandoned > 0
+        ? 'Restore its cancelled tasks, delete the join, or close it to run its final task anyway.'
+        : 'Its final task is enqueued when each dead task has been restarted and completed, or deleted.';
     return {
       kind: 'blocked-join',
       severity: 'warning',
@@ -15,10 +23,8 @@ export const findBlockedJoins: Check = ({ blockedJoins, queues }) => {
       queue,
       subject: { type: 'join', id, scope: null },
       taskId: null,
-      message:
-        `Join ${id}${name === null ? '' : ` (${name})`} of ${queue} waits only for ${counted(inDlq, 'dead task')}. ` +
-        'Its final task is enqueued when each dead task has been restarted and completed, or deleted.',
-      numbers: { deadTasks: inDlq },
+      message: `Join ${id}${name === null ? '' : ` (${name})`} of ${queue} waits only for ${causes.filter(Boolean).join(' and ')}. ${remedy}`,
+      numbers: { deadTasks: inDlq, ...(abandoned > 0 && { abandonedTasks: abandoned }) },
     };
   });
 };

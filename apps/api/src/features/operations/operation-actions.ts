@@ -10,6 +10,7 @@ import { changeHolds, type HoldDecision } from '../../core/change/thread-holds.j
 import { loadLockedTasks, type LockedTask, type LockedTasks } from '../../core/change/locked-tasks.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { indexBy } from '../../shared/collections.js';
 import { type DeadTaskRecord, lockDead } from '../../store/dead-tasks/dead-tasks.js';
 import { readFinished } from '../../store/tasks/finished-tasks.js';
 import {
@@ -78,15 +79,43 @@ export const failureOf = (covered: CoveredTask, code: OperationFailureCode): Sub
 
 const taskIdsOf = (covered: readonly CoveredTask[]): string[] => covered.map(({ taskId }) => taskId);
 
+/**
+ * Finds the locked dead tasks that were superseded since a filter selected them (D5). Such a task is still restarted if
+ * it holds its thread, so the threads are locked before their holds are read.
+ */
+const findOutdated = async (
+  { transaction, operation }: Step,
+  pending: readonly CoveredTask[],
+  dead: ReadonlyMap<string, DeadTaskRecord>,
+): Promise<Set<CoveredTask>> => {
+  const superseded = pending.filter(({ taskId }) => (dead.get(taskId)?.supersededBy ?? null) !== null);
+  if (operation.filter.ids !== undefined || superseded.length === 0) return new Set();
+  const threads = pending
+    .filter(({ taskId, threadId }) => dead.has(taskId) && threadId !== null)
+    .map(threadOf);
+  const holds = await changeHolds(
+    transaction,
+    [...indexBy(threads, ({ key }) => key).values()],
+    (present) => present,
+  );
+  const holdingIds = new Set(holds.map(({ before }) => before?.deadTaskId));
+  return new Set(superseded.filter(({ taskId }) => !holdingIds.has(taskId)));
+};
+
 /** Restarts dead tasks in order (R9). Their scheduled times never decrease, even if the clock steps back. */
 const restart: Action = {
-  async apply({ transaction, operation }, pending) {
+  async apply(step, pending) {
+    const { transaction, operation } = step;
     const { dead, queues } = await lockForRestart(transaction.sql, taskIdsOf(pending));
+    const outdated = await findOutdated(step, pending, dead);
     const restarting = pending.flatMap((covered) => {
       const record = dead.get(covered.taskId);
-      return record === undefined ? [] : { ...record, covered };
+      return record === undefined || outdated.has(covered) ? [] : { ...record, covered };
     });
-    const gone = await goneOutcomes(transaction.sql, pending, dead);
+    const gone = [
+      ...(await goneOutcomes(transaction.sql, pending, dead)),
+      ...Array.from(outdated, (covered) => failureOf(covered, 'superseded')),
+    ];
     if (restarting.length === 0) return { outcomes: gone };
     const restarts = await restartDead(transaction, restarting, queues, {
       requestedAtMs: operation.lastRestartAtMs,
@@ -176,11 +205,11 @@ const purge: Action = {
 
 /** Moves the given tasks to another state, and returns a failure for each task that cannot be moved. */
 type Transition = (
-  transaction: TaskTransaction,
+  step: Step,
   all: readonly CoveredTask[],
 ) => Promise<{ readonly changed: CoveredTask[]; readonly failures: SubjectOutcome[] }>;
 
-const toCancelled: Transition = async (transaction, all) => {
+const toCancelled: Transition = async ({ transaction }, all) => {
   const { locked, enqueued, failures } = await lockEnqueued(transaction, all);
   await changeTasks(
     transaction,
@@ -190,28 +219,33 @@ const toCancelled: Transition = async (transaction, all) => {
   return { changed: coveredOf(enqueued), failures };
 };
 
-const toEnqueued: Transition = async (transaction, all) => {
-  const restored = await restoreCancelled(
+const toEnqueued: Transition = async ({ transaction, operation: { action, filter } }, all) => {
+  const { restoredIds: restored, supersededIds } = await restoreCancelled(
     transaction,
     new Map(all.map(({ taskId, queueId }) => [taskId, queueId])),
+    // The undo of a cancel names no task, even if the cancel did.
+    { areNamed: action === 'restore' && filter.ids !== undefined },
   );
   const gone = all.filter(({ taskId }) => !restored.has(taskId));
   return {
     changed: all.filter(({ taskId }) => restored.has(taskId)),
-    failures: gone.map((covered) => failureOf(covered, 'task_not_found')),
+    failures: gone.map((covered) =>
+      failureOf(covered, supersededIds.has(covered.taskId) ? 'superseded' : 'task_not_found'),
+    ),
   };
 };
 
 const transitionAction = (forward: Transition, backward: Transition): Action => ({
-  async apply({ transaction }, pending) {
-    const { changed, failures } = await forward(transaction, pending);
+  async apply(step, pending) {
+    const { changed, failures } = await forward(step, pending);
     return { outcomes: [...failures, ...changed.map((covered) => outcomeOf(covered, 'done'))] };
   },
-  async undo({ transaction, operation }, done) {
+  async undo(step, done) {
+    const { transaction, operation } = step;
     // A task can be in the same state again because of somebody else's change, which must stay.
     const changedLater = await findChangedLater(transaction.sql, operation.id, taskIdsOf(done));
     const own = done.filter(({ taskId }) => !changedLater.has(taskId));
-    return storeUndone(transaction.sql, (await backward(transaction, own)).changed);
+    return storeUndone(transaction.sql, (await backward(step, own)).changed);
   },
 });
 

@@ -24,6 +24,7 @@ import { countLaterAhead, countRanPast } from '../../store/operations/later-task
 import { readLeases } from '../../store/leases/leases.js';
 import {
   countByQueue,
+  countSuperseded,
   countThreadsTouched,
   countWithReturning,
   findOtherOperations,
@@ -77,10 +78,11 @@ export class OperationPreviewService {
           ? withReturning(counted, await countWithReturning(sql, await resolveFilter(sql, searched, caller)))
           : counted;
       const hasExcluded = counted.some(({ excluded }) => excluded > 0);
+      const superseded = hasExcluded ? await countSuperseded(sql, selection) : undefined;
       const totals = {
         action,
         takenAt: isoTime(nowMs),
-        ...toTotals(action, await withFinalTasks(sql, possible, finalTasks)),
+        ...toTotals(action, await withFinalTasks(sql, possible, finalTasks), superseded),
         mayReturn: sumOf(possible, 'count') - selected || undefined,
         pendingIn: hasExcluded
           ? await hidePending(sql, await findOtherOperations(sql, selection), caller)
@@ -169,13 +171,18 @@ type Counted = 'count' | 'excluded' | 'withoutThread';
 const sumOf = (counted: readonly SelectedOfQueue[], name: Counted): number =>
   counted.reduce((total, queue) => total + queue[name], 0);
 
-const toTotals = (action: OperationAction, counted: readonly SelectedOfQueue[]) => {
+const toTotals = (action: OperationAction, counted: readonly SelectedOfQueue[], superseded = 0) => {
   const sum = (name: Counted): number => sumOf(counted, name);
   const code = action === 'release' ? 'held_by_death' : 'in_another_operation';
   return {
     total: sum('count'),
     eligible: sum('count') - sum('excluded'),
-    notEligible: sum('excluded') === 0 ? [] : [{ code, count: sum('excluded') } as const],
+    notEligible: (
+      [
+        { code, count: sum('excluded') - superseded },
+        { code: 'superseded', count: superseded },
+      ] as const
+    ).filter(({ count }) => count > 0),
     queues: counted.flatMap(({ queue, count, excluded, isPaused }) =>
       queue === null || count === excluded ? [] : { queue, count: count - excluded, paused: isPaused },
     ),

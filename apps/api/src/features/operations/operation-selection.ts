@@ -70,6 +70,7 @@ export const resolveFilter = async (
     ...filters,
     ids: searchedIds ?? filters.ids,
     action,
+    isByFilter: request.filter.ids === undefined,
     queueIds: await selectedQueueIds(sql, caller, { queue, queues }),
     coveredQueueIds: await visibleQueueIds(sql, caller, undefined),
     threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),

@@ -38,6 +38,7 @@ import { auditedQueuesOf, recordAudit } from '../../store/access/audit-log.js';
 import { eraseFinalTasks, listAsErased } from '../../store/operations/final-tasks.js';
 import {
   addCoveredQueues,
+  countSuperseded,
   coverSelected,
   findOtherOperations,
   storeCoveredQueues,
@@ -293,7 +294,7 @@ const toParametersResponse = ({
   queuePatterns: _queuePatterns,
   canaryRestartIds: _canaryRestartIds,
   ...others
-}: StoredParameters & Pick<Operation, 'first' | 'sideEffects' | 'pendingIn'>) => ({
+}: StoredParameters & Pick<Operation, 'first' | 'sideEffects' | 'pendingIn' | 'superseded'>) => ({
   ...others,
   ...(scheduledAt === undefined ? {} : { scheduledAt: isoTime(scheduledAt) }),
   ...(until === undefined ? {} : { until: isoTime(until) }),
@@ -321,12 +322,12 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
   const createdAtMs = await readClock(sql);
   const { action, filter, reason = null, ratePerSecond = null, canary = null, ...rest } = request;
   const { dryRun: _dryRun, searchedIds: _searchedIds, maxCount = Infinity, ...given } = rest;
-  // Side effects and pending operations are stored with the parameters, so that the responses and the audit entry show
-  // them.
+  // Side effects and left-out tasks are stored with the parameters, so that the responses and the audit entry show them.
   const parameters = {
     ...given,
     sideEffects: await sideEffectsOf(sql, request, selection, finalTasks),
     pendingIn: await findOtherOperations(sql, selection),
+    superseded: await countSuperseded(sql, selection),
   };
   const id = await insertOperation(sql, {
     action,

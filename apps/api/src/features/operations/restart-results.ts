@@ -210,7 +210,10 @@ export const withResult = async (
     otherDead:
       isAtRest && current.unchecked === 0 ? await findOtherDead(sql, operation, ownIds, caller) : undefined,
     groups: operation.groups && withCurrentGroups(operation, operation.groups, followed),
-    deadIds: dead.slice(0, limits.batchItems).map(({ latest }) => latest.id),
+    deadIds: dead
+      .filter(({ latest }) => latest.isOutdated !== true)
+      .slice(0, limits.batchItems)
+      .map(({ latest }) => latest.id),
     ...(await findDelays(sql, operation, followed, caller)),
   };
 };

@@ -45,6 +45,7 @@ import { pruneStatistics } from '../../store/monitoring/queue-stats.js';
 import { fromStrayAttempts, pruneRecentAttempts } from '../../store/monitoring/recent-attempts.js';
 import { listQueuesAfter, type QueueRecord } from '../../store/queues/queues.js';
 import { type EndedBefore, hasAnyEnded } from '../../store/retention/retention.js';
+import { firstPosition, hasCompleted, lockCompleted } from '../../store/retention/joined-tasks.js';
 import {
   fromOldSignInAttempts,
   fromUnseenAddresses,
@@ -56,6 +57,7 @@ import { deleteTags, type TaggedTask } from '../../store/tasks/task-tags.js';
 import { fromOldWorkerAttempts, pruneWorkerAttempts } from '../../store/leases/worker-attempts.js';
 import { fromUnseenWorkers, pruneWorkers } from '../../store/leases/workers.js';
 import { type RowSet, withAnyRow } from '../../store/sql/row-sets.js';
+import { type Deadline, isKept, KeptTasks } from './kept-tasks.js';
 
 const tasksPerTransaction = 500;
 /** One run checks at most this many queues, so that the cost of an idle installation does not grow with its queues. */
@@ -63,8 +65,16 @@ const queuesPerRun = 100;
 const finishedStates = Object.keys(finishedState) as FinishedState[];
 
 /** The tasks of a queue whose retention has ended. */
-interface Expired extends EndedBefore {
+interface Expired extends EndedBefore, Deadline {
   readonly isQueueDeleted?: boolean;
+  /** Whether these are completed tasks whose joins can keep them for longer (J5). */
+  readonly sparesJoins?: boolean;
+}
+
+/** What one transaction did with the tasks that it locked. */
+interface Pruned {
+  readonly deleted: number;
+  readonly kept: number;
 }
 
 interface Run {
@@ -90,6 +100,8 @@ export class PruneFinished implements Job {
    * being pruned.
    */
   private mayHaveStrayCounters = true;
+  /** By queue id, for the queues whose joins keep tasks. */
+  private readonly kept = new Map<number, KeptTasks>();
 
   constructor(
     private readonly database: Database,
@@ -116,12 +128,15 @@ export class PruneFinished implements Job {
       if (queues.some(({ configuration }) => configuration.push !== null)) this.notifier.notifyPush();
       const isLastPage = queues.length < queuesPerRun;
       const orphans = isLastPage ? await deletedQueuesOfFinished(sql) : [];
+      for (const [id, kept] of this.kept) if (kept.isSpent) this.kept.delete(id);
       const ofQueues = queues.flatMap((queue) => dueOf(queue, nowMs));
+      const plain = ofQueues.filter((expired) => this.keptOf(expired) === undefined);
       const all = [
-        ...((await hasAnyEnded(sql, ofQueues)) ? ofQueues : []),
+        ...((await hasAnyEnded(sql, plain)) ? plain : []),
+        ...ofQueues.filter((expired) => this.keptOf(expired) !== undefined),
         ...orphans.flatMap((id) => allOf(id, nowMs)),
       ];
-      const hasTasks = await Promise.all(all.map((expired) => hasAnyEnded(sql, [expired])));
+      const hasTasks = await Promise.all(all.map((expired) => this.hasTasks(sql, expired)));
       return {
         due: all.filter((_, index) => hasTasks[index] === true),
         nextId: isLastPage ? 0 : (queues.at(-1)?.id ?? 0),
@@ -131,14 +146,31 @@ export class PruneFinished implements Job {
     return new Map(due.map((expired) => [`${expired.queueId} ${expired.state}`, this.turnOf(expired, run)]));
   }
 
+  private keptOf({ queueId, sparesJoins }: Expired): KeptTasks | undefined {
+    return sparesJoins === true ? this.kept.get(queueId) : undefined;
+  }
+
+  private async hasTasks(sql: Sql, expired: Expired): Promise<boolean> {
+    const kept = this.keptOf(expired);
+    if (kept === undefined) return await hasAnyEnded(sql, [expired]);
+    await kept.rewind(sql, expired);
+    return await hasCompleted(sql, { ...expired, after: kept.position });
+  }
+
+  private skipKept(expired: Expired): Promise<boolean> {
+    const kept = this.keptOf(expired) ?? new KeptTasks();
+    this.kept.set(expired.queueId, kept);
+    return this.database.read((sql) => kept.skip(sql, expired));
+  }
+
   private turnOf(expired: Expired, run: Run): Turn {
     return async () => {
       const { limit } = run;
       try {
-        const pruned = await this.pruneOldest(expired, limit);
-        run.pruned += pruned;
-        this.mayHaveStrayCounters ||= pruned > 0;
-        return pruned === limit;
+        const { deleted, kept } = await this.pruneOldest(expired, limit);
+        run.pruned += deleted;
+        this.mayHaveStrayCounters ||= deleted > 0;
+        return kept === 0 ? deleted === limit : (await this.skipKept(expired)) || deleted > 0;
       } catch (error) {
         // Large payloads, results and errors can take a transaction over the limit of a replication group.
         if (!mayBeTooLarge(error) || limit === 1) throw error;
@@ -154,11 +186,11 @@ export class PruneFinished implements Job {
     this.mayHaveStrayCounters = false;
   }
 
-  private pruneOldest(expired: Expired, limit: number): Promise<number> {
+  private pruneOldest(expired: Expired, limit: number): Promise<Pruned> {
     const { queueId, state, isQueueDeleted = false } = expired;
     return this.transactions.run({ kind: 'prune' }, async ({ sql, counters }) => {
-      const tasks = await lockExpired(sql, expired, limit);
-      if (tasks.length === 0) return 0;
+      const { tasks, kept } = await this.lockExpired(sql, expired, limit);
+      if (tasks.length === 0) return { deleted: 0, kept };
       const ids = idsOf(tasks);
       const deleted = state === 'DEAD' ? await deleteDead(sql, ids) : await deleteFinished(sql, ids);
       if (state === 'RESTARTED')
@@ -170,29 +202,47 @@ export class PruneFinished implements Job {
       deleteTags(sql, tasks);
       if (state === 'DEAD') counters.add(queueId, 'dead', -deleted);
       if (state === 'COMPLETED' && !isQueueDeleted) counters.add(queueId, 'completed', -deleted);
-      return deleted;
+      return { deleted, kept };
     });
+  }
+
+  /** Locks the tasks to delete, and counts those among the oldest that their joins keep. */
+  private async lockExpired(
+    sql: Sql,
+    expired: Expired,
+    limit: number,
+  ): Promise<{ tasks: TaggedTask[]; kept: number }> {
+    const { queueId, state, beforeMs, sparesJoins = false } = expired;
+    if (state === 'DEAD') return { tasks: await lockExpiredDead(sql, { queueId, beforeMs, limit }), kept: 0 };
+    if (!sparesJoins)
+      return { tasks: await lockExpiredFinished(sql, { queueId, state, beforeMs, limit }), kept: 0 };
+    const after = this.keptOf(expired)?.position ?? firstPosition;
+    const locked = await lockCompleted(sql, { queueId, after, beforeMs }, limit);
+    const tasks = locked.filter((task) => !isKept(task, expired));
+    return { tasks, kept: locked.length - tasks.length };
   }
 }
 
-const lockExpired = (sql: Sql, { queueId, state, beforeMs }: Expired, limit: number): Promise<TaggedTask[]> =>
-  state === 'DEAD'
-    ? lockExpiredDead(sql, { queueId, beforeMs, limit })
-    : lockExpiredFinished(sql, { queueId, state, beforeMs, limit });
-
-const dueOf = ({ id: queueId, configuration: { retention } }: QueueRecord, nowMs: number): Expired[] => [
-  { queueId, state: 'COMPLETED', beforeMs: nowMs - retention.completedMs },
-  ...(retention.keepDead === true
-    ? []
-    : [{ queueId, state: 'DEAD', beforeMs: nowMs - retention.deadMs } as const]),
-  { queueId, state: 'RESTARTED', beforeMs: nowMs - retention.deadMs },
-  { queueId, state: 'FORWARDED', beforeMs: nowMs - retention.deadMs },
-  { queueId, state: 'CANCELLED', beforeMs: nowMs - (retention.cancelledMs ?? retention.deadMs) },
-];
+const dueOf = ({ id: queueId, configuration: { retention } }: QueueRecord, nowMs: number): Expired[] => {
+  const { completedMs, deadMs, cancelledMs = deadMs, keepDead } = retention;
+  const after = (state: Expired['state'], keptMs: number) => ({
+    queueId,
+    state,
+    nowMs,
+    beforeMs: nowMs - keptMs,
+  });
+  return [
+    { ...after('COMPLETED', completedMs), sparesJoins: completedMs > 0 },
+    ...(keepDead === true ? [] : [after('DEAD', deadMs)]),
+    after('RESTARTED', deadMs),
+    after('FORWARDED', deadMs),
+    after('CANCELLED', cancelledMs),
+  ];
+};
 
 /** Returns criteria that select all finished tasks of a deleted queue, whatever their age. */
 const allOf = (queueId: number, nowMs: number): Expired[] =>
-  finishedStates.map((state) => ({ queueId, state, beforeMs: nowMs + 1, isQueueDeleted: true }));
+  finishedStates.map((state) => ({ queueId, state, nowMs, beforeMs: nowMs + 1, isQueueDeleted: true }));
 
 /** Deletes up to `limit` rows, and returns their number. */
 type Pruning = (sql: Sql, limit: number) => Promise<number>;

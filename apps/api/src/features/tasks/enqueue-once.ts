@@ -1,10 +1,10 @@
-import type { EnqueuedTask } from '@spool/contracts';
+import type { EnqueuedTask, NewTask } from '@spool/contracts';
 import type { DirectClaims } from '../../core/long-poll/direct-claims.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import { firstOfEachKey, LockedKeys } from '../../http/idempotency.js';
 import { RawJson } from '../../http/json.js';
 import { idsOf } from '../../shared/collections.js';
-import { withLastReplacements } from '../../core/change/deduplication.js';
+import { isReplacing } from '../../core/change/deduplication.js';
 import type { EnqueueCall } from './enqueue-call.js';
 import { asDuplicate, at, enqueueIn, readRepeated, type RepeatedTasks, responsesOf } from './enqueue.js';
 import { spellingsOf, withSpellings } from './number-spellings.js';
@@ -93,19 +93,38 @@ const withoutTexts = (task: EnqueuedTask): EnqueuedTask => {
   return { ...task, payload: spellings ?? undefined };
 };
 
+/**
+ * Maps the id of each task that a request has created to the payload with which it was stored. That is the payload of
+ * the request's last replacement for it. A row of an outbox that the request repeats replaces nothing (D4).
+ */
+const storedPayloadsOf = (
+  stored: readonly EnqueuedTask[],
+  tasks: readonly NewTask[],
+): Map<string, string> => {
+  const payloads = new Map<string, string>();
+  const outboxKeys = new Set<string | undefined>();
+  for (const [index, { id, deduplicated }] of stored.entries()) {
+    const task = at(tasks, index);
+    const isSentAgain = task.outboxKey !== undefined && outboxKeys.has(task.outboxKey);
+    outboxKeys.add(task.outboxKey);
+    if (deduplicated !== true || (isReplacing(task) && !isSentAgain)) payloads.set(id, task.payload);
+  }
+  return payloads;
+};
+
 const withTexts = (
   stored: readonly EnqueuedTask[],
   call: EnqueueCall,
   repeated: RepeatedTasks,
 ): EnqueuedTask[] => {
-  const tasks = withLastReplacements(call.tasks);
+  const payloads = storedPayloadsOf(stored, call.tasks);
   const fresh = new Map<string, { readonly task: EnqueuedTask; readonly payload: string }>();
-  return stored.map((task, index) => {
+  return stored.map((task) => {
     if (task.deduplicated === true) {
       const first = fresh.get(task.id);
       return first === undefined ? repeated(call.queueName, task.id) : asDuplicate(first.task, first.payload);
     }
-    const payload = withSpellings(at(tasks, index).payload, task.payload);
+    const payload = withSpellings(payloads.get(task.id) ?? 'null', task.payload);
     fresh.set(task.id, { task, payload });
     return { ...task, payload: new RawJson(payload) };
   });

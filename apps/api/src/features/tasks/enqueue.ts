@@ -86,9 +86,7 @@ export const enqueueIn = async (
     ? await deduplicateByQueue(transaction, { seen, locking }, calls)
     : allNewByQueue(seen, calls);
   if (joinId !== null) requireAllNew(at(assumed, 0));
-  const arrivals = assumed.flatMap(({ queue, fresh }) =>
-    fresh.map((task) => inJoin(arrivalOf(queue, task), joinId)),
-  );
+  const arrivals = assumed.flatMap(arrivalsOf).map((arrival) => inJoin(arrival, joinId));
   const [queues, placement, refusals] = await Promise.all([
     locking,
     placeTasks(transaction, arrivals),
@@ -122,6 +120,21 @@ const afterCheck = async <Result>(work: Promise<Result>, check?: () => Promise<v
   } finally {
     await check?.();
   }
+};
+
+/** A task that takes the place of a cancelled task gets that task's time, unless it asks to be debounced (D2). */
+const arrivalsOf = ({
+  queue,
+  fresh,
+  superseded,
+}: QueueEnqueues): (Arrival & { readonly payload: string })[] => {
+  const places = new Map(superseded.map(({ task, place }) => [task, place]));
+  return fresh.map((task) => {
+    const [arrival, place] = [arrivalOf(queue, task), places.get(task)];
+    if (place === 'front') return { ...arrival, takesFront: true };
+    if (place === undefined || task.dedupMode === 'debounce') return arrival;
+    return { ...arrival, requestedAtMs: place.scheduledAtMs, delayMs: null };
+  });
 };
 
 const inJoin = <Given extends Arrival>(arrival: Given, joinId: string | null): Given =>
@@ -193,7 +206,7 @@ const outboxWindowsOf = (
     digest,
     taskId: idOf(at(sources, index), ids),
     expiresAtMs: nowMs + windowMs,
-    isKeptWhileLive: false,
+    isKept: false,
   }));
 
 const recordAudit = (sql: Sql, { queue, calls, sources, ids }: EnqueuedInQueue): void => {

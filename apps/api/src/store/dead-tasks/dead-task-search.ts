@@ -105,6 +105,12 @@ export const downTo = ({ diedAtMs, id }: DeadTaskPosition): Condition => {
 export const holdsItsThread =
   '((SELECT th.dead_task_id FROM thread_holds th WHERE th.thread_key = t.thread_key) <=> t.id)';
 
+/**
+ * An SQL condition that is true if a restart by filter leaves the dead task `t` out (D5). No task has passed a task that
+ * holds its thread, so that task still runs before the one that supersedes it.
+ */
+export const isOutdated = `(t.superseded_by IS NOT NULL AND NOT ${holdsItsThread})`;
+
 const conditionsOf = (selection: Omit<DeadTaskSelection, 'rows'>): Condition[] => {
   const { ids, errorType, expired, group, groups, from, to, before, texts = [] } = selection;
   const conditions = sharedConditions({ ...selection, texts, from: undefined, to: undefined });

@@ -8,7 +8,7 @@ import { idList, idTable, rowLists, rowTable } from '../sql/key-lists.js';
 import { byIds, lockOldest } from '../sql/pruning.js';
 import { attributesFrom, attributesOfRow, type TaskAttributes } from '../tasks/task-attributes.js';
 import type { TaggedTask } from '../tasks/task-tags.js';
-import { carriedFrom, carriedInto, type TaskRow } from '../tasks/tasks.js';
+import { carriedFrom, carriedInto, supersederOfEnded, type TaskRow } from '../tasks/tasks.js';
 
 /** The death of a live task that goes to the DLQ (R6). */
 export interface TaskDeath {
@@ -34,12 +34,15 @@ export interface DeadTaskRecord extends TaskAttributes {
   readonly enqueuedAtMs: number;
   readonly payloadBytes: number;
   readonly settledToken: string | null;
+  /** The newer task of its dedup key (D5). */
+  readonly supersededBy: string | null;
 }
 
 interface DeadTaskRow extends TaskRow {
   refunded_attempts: number;
   payload_bytes: number;
   settled_token: string | null;
+  superseded_by: string | null;
 }
 
 const deathColumns = {
@@ -51,13 +54,14 @@ const deathColumns = {
   token: 'BIGINT',
 } as const;
 const copyLiveToDead = `
-  INSERT INTO dead_tasks (id, ${carriedInto}, died_at, error_type, error_message, error_group, settled_token)
-  SELECT t.id, ${carriedFrom('t')}, j.died, j.error_type, j.error_message, UNHEX(j.grouped), j.token
+  INSERT INTO dead_tasks (id, ${carriedInto}, died_at, error_type, error_message, error_group, settled_token, superseded_by)
+  SELECT t.id, ${carriedFrom('t')}, j.died, j.error_type, j.error_message, UNHEX(j.grouped), j.token,
+    ${supersederOfEnded}
   FROM ${rowTable(deathColumns)} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 const joinById = `${idTable} j STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id`;
 const columns =
   'd.id, d.queue_id, d.thread_id, d.type, d.max_attempts, d.scheduled_at, d.enqueued_at, d.payload_bytes, ' +
-  `d.refunded_attempts, d.settled_token, ${attributesFrom('d')}`;
+  `d.refunded_attempts, d.settled_token, d.superseded_by, ${attributesFrom('d')}`;
 export const selectDeadById = `SELECT ${columns} FROM ${joinById}`;
 const lockDeadById = `${selectDeadById} FOR UPDATE`;
 const selectDeadPayloads = `SELECT d.id, d.payload FROM ${joinById}`;
@@ -80,6 +84,7 @@ const recordOf = (row: DeadTaskRow): DeadTaskRecord => ({
   enqueuedAtMs: row.enqueued_at.getTime(),
   payloadBytes: row.payload_bytes,
   settledToken: row.settled_token,
+  supersededBy: row.superseded_by,
   ...attributesOfRow(row),
 });
 

@@ -1,12 +1,13 @@
-import { isJoinOver } from '@spool/thread-engine';
+import { countAbandoned, isJoinBlocked } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
-import { readJoinTotals } from './join-counts.js';
+import { noJoinTotals, readJoinTotals } from './join-counts.js';
 import { findJoinsWaitingForDead, type JoinRecord } from './joins.js';
 
-/** An open join that has no live tasks left, but still waits for tasks in the DLQ (J3). */
+/** An open join that has no live tasks left, but whose tasks have not all completed (J3). */
 export interface BlockedJoin extends Pick<JoinRecord, 'id' | 'name' | 'queueId' | 'createdAtMs'> {
   readonly inDlq: number;
+  readonly abandoned: number;
 }
 
 const oldestOpenJoins = 1_000;
@@ -14,8 +15,8 @@ const oldestOpenJoins = 1_000;
 export const readBlockedJoins = async (sql: Sql): Promise<BlockedJoin[]> => {
   const joins = await findJoinsWaitingForDead(sql, oldestOpenJoins);
   const totals = await readJoinTotals(sql, idsOf(joins));
-  return joins.flatMap((join) => {
-    const { live = 0, inDlq = 0 } = totals.get(join.id) ?? {};
-    return live > 0 || isJoinOver({ ...join, live, inDlq }) ? [] : { ...join, inDlq };
-  });
+  return joins
+    .map((join) => ({ ...join, ...(totals.get(join.id) ?? noJoinTotals) }))
+    .filter(isJoinBlocked)
+    .map((join) => ({ ...join, abandoned: countAbandoned(join) }));
 };

@@ -10,10 +10,27 @@ export interface JoinTotals extends JoinCounts {
    * deletes a dead task that an open join waits for.
    */
   readonly inDlq: number;
+  /** How many of the removed tasks were deleted while they were dead. */
+  readonly deletedDead: number;
 }
 
-export const noJoinTotals: JoinTotals = { live: 0, completed: 0, dead: 0, removed: 0, inDlq: 0 };
-const names = ['live', 'completed', 'dead', 'removed', 'inDlq'] as const;
+export const noJoinTotals: JoinTotals = {
+  live: 0,
+  completed: 0,
+  dead: 0,
+  removed: 0,
+  inDlq: 0,
+  deletedDead: 0,
+};
+const names = ['live', 'completed', 'dead', 'removed', 'inDlq', 'deletedDead'] as const;
+
+/** The totals that responses show. */
+export const shownCounts = ({ live, completed, dead, removed }: JoinCounts): JoinCounts => ({
+  live,
+  completed,
+  dead,
+  removed,
+});
 
 /** Collects one transaction's changes to join counts. */
 export class JoinDelta {
@@ -29,12 +46,12 @@ export class JoinDelta {
 }
 
 const upsertCounts = `
-  INSERT INTO join_counts (join_id, slot, live, completed, dead, removed, in_dlq) VALUES ?
+  INSERT INTO join_counts (join_id, slot, live, completed, dead, removed, in_dlq, deleted_dead) VALUES ?
   ON DUPLICATE KEY UPDATE live = live + VALUES(live), completed = completed + VALUES(completed), dead = dead + VALUES(dead),
-    removed = removed + VALUES(removed), in_dlq = in_dlq + VALUES(in_dlq)`;
+    removed = removed + VALUES(removed), in_dlq = in_dlq + VALUES(in_dlq), deleted_dead = deleted_dead + VALUES(deleted_dead)`;
 const sumCounts = `
   SELECT /* scan: the shards of each join */ join_id, SUM(live) AS live, SUM(completed) AS completed, SUM(dead) AS dead,
-    SUM(removed) AS removed, SUM(in_dlq) AS inDlq
+    SUM(removed) AS removed, SUM(in_dlq) AS inDlq, SUM(deleted_dead) AS deletedDead
   FROM join_counts FORCE INDEX (PRIMARY) WHERE join_id IN (?) GROUP BY join_id`;
 export const fromCountsAfter = 'FROM join_counts FORCE INDEX (PRIMARY) WHERE join_id > ?';
 const selectCounted = `
@@ -62,6 +79,7 @@ export const readJoinTotals = async (sql: Sql, ids: readonly string[]): Promise<
         dead: Number(row.dead),
         removed: Number(row.removed),
         inDlq: Number(row.inDlq),
+        deletedDead: Number(row.deletedDead),
       },
     ]),
   );

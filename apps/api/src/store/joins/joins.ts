@@ -16,6 +16,8 @@ export interface JoinRecord {
   /** A deleted join keeps its row while it has live tasks, because their follow-ups still refer to the join. */
   readonly state: JoinState | 'deleted';
   readonly waitsForDead: boolean;
+  /** Whether a task that ends without completing keeps the join open (J3). */
+  readonly needsCompletion: boolean;
   readonly finalQueueId: number;
   readonly finalTask: FinalFields;
   readonly createdAtMs: number;
@@ -32,6 +34,7 @@ interface JoinRow {
   name: Buffer | null;
   state: JoinRecord['state'];
   wait_for_dead: number;
+  needs_completion: number;
   final_queue_id: number;
   final_task: string;
   created_at: Date;
@@ -41,12 +44,12 @@ interface JoinRow {
 }
 
 const columns =
-  'id, queue_id, name, state, wait_for_dead, final_queue_id, final_task, created_at, closed_at, task_id, counts';
+  'id, queue_id, name, state, wait_for_dead, needs_completion, final_queue_id, final_task, created_at, closed_at, task_id, counts';
 const selectByIds = `SELECT ${columns} FROM joins FORCE INDEX (PRIMARY) WHERE id IN (?)`;
 const selectPayload = 'SELECT final_payload FROM joins WHERE id = ?';
 const insertRow = `
-  INSERT INTO joins (queue_id, name, state, wait_for_dead, final_queue_id, final_task, final_payload, created_at)
-  VALUES (?, ?, 'open', ?, ?, ?, ?, NOW(3))`;
+  INSERT INTO joins (queue_id, name, state, wait_for_dead, needs_completion, final_queue_id, final_task, final_payload, created_at)
+  VALUES (?, ?, 'open', ?, ?, ?, ?, ?, NOW(3))`;
 /**
  * Keeps open joins from closing during this transaction. It updates their rows, because a plain lock would not stop
  * another Galera node (ADR 34).
@@ -68,7 +71,7 @@ const selectClosedBefore = `
   SELECT id FROM joins FORCE INDEX (joins_by_end)
   WHERE queue_id = ? AND closed_at < ? ORDER BY closed_at LIMIT ?`;
 const selectClosedById =
-  'SELECT id, state FROM joins FORCE INDEX (PRIMARY) WHERE id IN (?) AND closed_at IS NOT NULL';
+  'SELECT id, state, closed_at FROM joins FORCE INDEX (PRIMARY) WHERE id IN (?) AND closed_at IS NOT NULL';
 const deleteById = 'DELETE FROM joins WHERE id = ?';
 
 /** The condition for a dead task `d` that an open join waits for (J3). */
@@ -81,6 +84,7 @@ const recordOf = (row: JoinRow): JoinRecord => ({
   name: textOrNull(row.name),
   state: row.state,
   waitsForDead: row.wait_for_dead === 1,
+  needsCompletion: row.needs_completion === 1,
   finalQueueId: row.final_queue_id,
   // The cast is safe, because the final task was validated when the join was created.
   finalTask: JSON.parse(row.final_task) as FinalFields,
@@ -99,6 +103,7 @@ export const insertJoin = async (
   const values = [
     queueId,
     bytesOrNull(name ?? null),
+    waitForDead ? 1 : 0,
     waitForDead ? 1 : 0,
     finalQueueId,
     JSON.stringify({ ...fields, queue: undefined }),
@@ -182,19 +187,28 @@ export const listJoins = async (
 export const findQueuesWithJoins = async (sql: Sql): Promise<number[]> =>
   (await sql.rows<{ queue_id: number }>(selectQueuesOfJoins)).map((row) => row.queue_id);
 
+/** A join whose tasks have all ended. `closedAtMs` is null if it was deleted before that. */
+export interface ClosedJoin {
+  readonly id: string;
+  readonly closedAtMs: number | null;
+}
+
 export const lockClosedJoins = async (
   sql: Sql,
   queueId: number,
   beforeMs: number,
   limit: number,
-): Promise<string[]> =>
-  idsOf(
-    await lockOldest(
-      sql,
-      [selectClosedBefore, [queueId, new Date(beforeMs)]],
-      byIds(selectClosedById),
-      limit,
-    ),
+): Promise<ClosedJoin[]> => {
+  const rows = await lockOldest<{ readonly id: string }, Pick<JoinRow, 'id' | 'state' | 'closed_at'>>(
+    sql,
+    [selectClosedBefore, [queueId, new Date(beforeMs)]],
+    byIds(selectClosedById),
+    limit,
   );
+  return rows.map((row) => ({
+    id: row.id,
+    closedAtMs: row.state === 'closed' ? msOrNull(row.closed_at) : null,
+  }));
+};
 
 export const removeJoin = (sql: Sql, id: string): void => sql.defer(deleteById, [BigInt(id)]);

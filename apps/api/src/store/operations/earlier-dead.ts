@@ -4,7 +4,7 @@
  */
 import { limits, type OperationPreview } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
-import { deadTaskSearch } from '../dead-tasks/dead-task-search.js';
+import { deadTaskSearch, isOutdated } from '../dead-tasks/dead-task-search.js';
 import { byFirstRun, firstRunColumns, withFirstTokens } from '../dead-tasks/first-runs.js';
 import { type OperationSelection, subjectsOf } from './operation-subjects.js';
 import { isDeadTaskTaken } from './pending-operations.js';
@@ -16,8 +16,11 @@ const threadsInSample = 10;
 const joinDead =
   'STRAIGHT_JOIN dead_tasks t FORCE INDEX (dead_tasks_by_thread) ON t.thread_key = k.thread_key';
 
-const inCoveredQueues = ({ coveredQueueIds }: OperationSelection) =>
-  deadTaskSearch({ queueIds: coveredQueueIds, threadKeys: null, before: null });
+/** The dead tasks that can be overtaken. A superseded task is meant to stay dead, unless the request names tasks. */
+const inCoveredQueues = ({ coveredQueueIds, isByFilter }: OperationSelection) => {
+  const search = deadTaskSearch({ queueIds: coveredQueueIds, threadKeys: null, before: null });
+  return isByFilter === true ? { ...search, condition: `${search.condition} AND NOT ${isOutdated}` } : search;
+};
 
 const readThreadKeys = async (sql: Sql, [select, values]: Prepared): Promise<string[]> => {
   const rows = await sql.rows<{ thread_key: Buffer }>(`${select} /* scan: until the limit */ LIMIT ?`, [

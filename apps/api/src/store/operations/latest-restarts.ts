@@ -15,6 +15,8 @@ export interface LatestRestart {
    * pruned at the end of its retention period can also count as `removed`.
    */
   readonly state: 'live' | 'dead' | 'restarting' | 'completed' | 'removed';
+  /** Whether the task is dead and superseded, and does not hold its thread (D5). */
+  readonly isOutdated?: boolean;
   /** How a `removed` task ended, if that is still recorded. */
   readonly end?: 'cancelled' | 'forwarded' | 'deleted';
 }
@@ -24,6 +26,7 @@ interface Row {
   readonly live_id: string | null;
   readonly dead_id: string | null;
   readonly is_taken: number | string;
+  readonly is_outdated: number | string;
   readonly state: number | null;
   readonly successor_id: string | null;
   readonly outcome: number | null;
@@ -41,7 +44,9 @@ const selectStates = `
       SELECT 1 FROM operation_tasks p FORCE INDEX (operation_tasks_by_task)
       STRAIGHT_JOIN operations w FORCE INDEX (PRIMARY) ON w.id = p.operation_id
       WHERE p.task_id = d.id AND p.outcome = ${outcomeNumber.pending} AND w.state = 'running' AND w.action = 'restart'
-    ) AS is_taken
+    ) AS is_taken,
+    d.superseded_by IS NOT NULL AND NOT (
+      (SELECT h.dead_task_id FROM thread_holds h WHERE h.thread_key = d.thread_key) <=> d.id) AS is_outdated
   FROM ${idTable} j
   LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
   LEFT JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id
@@ -56,7 +61,12 @@ const selectStates = `
 const stepOf = (row: Row): LatestRestart | string => {
   const { id } = row;
   if (row.live_id !== null) return { id, state: 'live' };
-  if (row.dead_id !== null) return { id, state: Number(row.is_taken) === 1 ? 'restarting' : 'dead' };
+  if (row.dead_id !== null)
+    return {
+      id,
+      state: Number(row.is_taken) === 1 ? 'restarting' : 'dead',
+      isOutdated: Number(row.is_outdated) === 1,
+    };
   if (row.state === finishedState.COMPLETED) return { id, state: 'completed' };
   if (row.outcome === outcomeNumber.passed) return { id: row.new_id ?? id, state: 'completed' };
   if (row.state === finishedState.CANCELLED) return { id, state: 'removed', end: 'cancelled' };

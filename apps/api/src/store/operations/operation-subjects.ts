@@ -10,7 +10,7 @@ import {
 } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
-import { unorderedSearch } from '../dead-tasks/dead-task-search.js';
+import { isOutdated, unorderedSearch } from '../dead-tasks/dead-task-search.js';
 import { type ErasureSelection, selectErased, selectErasedIds } from './erased-tasks.js';
 import { finishedState, isPinnedTask } from '../tasks/finished-tasks.js';
 import { byFirstRun, withFirstTokens } from '../dead-tasks/first-runs.js';
@@ -42,6 +42,8 @@ export interface OperationSelection
   readonly threadKeys: readonly string[] | null;
   /** Whether the subjects will be sorted. Only then is `is_pinned` computed, which costs one lookup per task. */
   readonly isOrdered?: boolean;
+  /** Whether the request names no ids, so that a restart or a restore leaves superseded tasks out (D5). */
+  readonly isByFilter?: boolean;
 }
 
 const taskColumns = 't.id, t.queue_id, t.thread_key, t.thread_id, t.scheduled_at';
@@ -49,7 +51,8 @@ const taskColumns = 't.id, t.queue_id, t.thread_key, t.thread_id, t.scheduled_at
 const deadTasks = (selection: OperationSelection): Prepared => {
   const { index, condition, parameters } = unorderedSearch({ ...selection, before: null });
   return [
-    `SELECT ${taskColumns}, t.died_at AS since, t.error_group, FALSE AS is_pinned, t.restarted_from, t.attempt
+    `SELECT ${taskColumns}, t.died_at AS since, t.error_group, FALSE AS is_pinned, t.restarted_from, t.attempt,
+       t.superseded_by
      FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition}`,
     parameters,
   ];
@@ -64,10 +67,15 @@ const timeConditions = (column: string, { from, to }: OperationSelection): Condi
 
 /**
  * Builds a query for the tasks that match both the selection and the `further` conditions. `from` is the FROM clause,
- * with the alias `t` for the tasks. `since` is the column that the time filter applies to.
+ * with the alias `t` for the tasks. `since` is the column that the time filter applies to. `more` has further columns.
  */
 const tasksIn = (
-  { from, since, isPinned }: Readonly<Record<'from' | 'since' | 'isPinned', string>>,
+  {
+    from,
+    since,
+    isPinned,
+    more = '',
+  }: Readonly<Record<'from' | 'since' | 'isPinned', string> & { more?: string }>,
   selection: OperationSelection,
   further: readonly Condition[],
 ): Prepared => {
@@ -79,7 +87,7 @@ const tasksIn = (
   const { ids } = selection;
   if (ids !== undefined) conditions.push(ids.length === 0 ? ['FALSE'] : ['t.id IN (?)', idValues(ids)]);
   return [
-    `SELECT ${taskColumns}, ${since} AS since, NULL AS error_group, ${isPinned} AS is_pinned
+    `SELECT ${taskColumns}, ${since} AS since, NULL AS error_group, ${isPinned} AS is_pinned${more}
      ${from} WHERE ${whereOf(conditions)}`,
     valuesOf(conditions),
   ];
@@ -122,9 +130,8 @@ const cancelledTasks = (selection: OperationSelection): Prepared => {
     selection.ids === undefined
       ? 'FROM queues q STRAIGHT_JOIN finished_tasks t FORCE INDEX (finished_tasks_by_end) ON t.queue_id = q.id'
       : fromView('finished_tasks');
-  return tasksIn({ from, since: 't.finished_at', isPinned: 't.pinned' }, selection, [
-    [`t.state = ${finishedState.CANCELLED}`],
-  ]);
+  const source = { from, since: 't.finished_at', isPinned: 't.pinned', more: ', t.superseded_by' };
+  return tasksIn(source, selection, [[`t.state = ${finishedState.CANCELLED}`]]);
 };
 
 /** Builds the query for the threads that are not on hold and have a matching task, whether enqueued or running. */
@@ -193,16 +200,24 @@ const exclusions: Readonly<Partial<Record<OperationAction, string>>> = {
   release: `(t.id <> ${noTaskId})`,
 };
 
+const supersededExclusions: Readonly<Partial<Record<OperationAction, string>>> = {
+  restart: isOutdated,
+  restore: '(t.superseded_by IS NOT NULL)',
+};
+
 /**
  * Returns SQL for a derived table `t` of the selected tasks or threads. The returned `isExcluded` is an SQL condition
- * that is true for the rows that the action skips.
+ * that is true for the rows that the action skips, and `isSuperseded` for those that it skips for a newer task.
  */
 export const subjectsOf = (selection: OperationSelection) => {
   const [select, parameters] = selectSubjects(withQueues(selection));
+  const isSuperseded = selection.isByFilter === true ? supersededExclusions[selection.action] : undefined;
+  const isSkipped = exclusions[selection.action] ?? 'FALSE';
   return {
     table: `/* scan: everything that the filter selects */ (${select}) t`,
     parameters,
-    isExcluded: exclusions[selection.action] ?? 'FALSE',
+    isExcluded: isSuperseded === undefined ? isSkipped : `(${isSuperseded} OR ${isSkipped})`,
+    isSuperseded,
   };
 };
 
@@ -299,8 +314,22 @@ export const findOtherOperations = async (
   sql: Sql,
   selection: OperationSelection,
 ): Promise<PendingOperation[] | undefined> => {
-  const { table, parameters, isExcluded } = subjectsOf(selection);
-  return isExcluded === isDeadTaskTaken ? await findPendingOperations(sql, [table, parameters]) : undefined;
+  if (exclusions[selection.action] !== isDeadTaskTaken) return undefined;
+  const { table, parameters } = subjectsOf(selection);
+  return await findPendingOperations(sql, [table, parameters]);
+};
+
+/** Counts the selected tasks that the operation leaves out because they are superseded. Undefined if there are none. */
+export const countSuperseded = async (
+  sql: Sql,
+  selection: OperationSelection,
+): Promise<number | undefined> => {
+  const { table, parameters, isSuperseded } = subjectsOf(selection);
+  if (isSuperseded === undefined) return undefined;
+  return (
+    (await readCount(sql, `SELECT COUNT(*) AS count FROM ${table} WHERE ${isSuperseded}`, parameters)) ||
+    undefined
+  );
 };
 
 /**
@@ -427,7 +456,7 @@ export const countWithReturning = (sql: Sql, selection: OperationSelection): Pro
 
 const countSubjects = async (
   sql: Sql,
-  { table, parameters, isExcluded }: ReturnType<typeof subjectsOf>,
+  { table, parameters, isExcluded }: Omit<ReturnType<typeof subjectsOf>, 'isSuperseded'>,
 ): Promise<SelectedOfQueue[]> => {
   const statement = `
     SELECT q.name, q.paused, c.count, c.excluded, c.without_thread FROM (

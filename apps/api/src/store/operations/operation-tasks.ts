@@ -29,6 +29,7 @@ export const failureNumber = {
   queue_not_found: 15,
   thread_bound_to_queue: 16,
   hold_changed: 17,
+  superseded: 18,
 } as const satisfies Readonly<Record<OperationFailureCode, number>>;
 
 /** The codes for the reasons why an operation could not process a task. */

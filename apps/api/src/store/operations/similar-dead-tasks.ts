@@ -6,6 +6,7 @@ import {
   deadTaskSearch,
   holdsItsThread,
   indexSearch,
+  isOutdated,
   unorderedSearch,
 } from '../dead-tasks/dead-task-search.js';
 import { isDeadTaskTaken } from './pending-operations.js';
@@ -68,7 +69,7 @@ const readSimilar = async (
   return { tasks, isWhole: rows.length < maxCheckedRows };
 };
 
-/** Reads the dead tasks that match a selection. */
+/** Reads the dead tasks that match a selection, except the superseded ones, which nobody should be offered to restart. */
 export const readMatchingDead = async (
   sql: Sql,
   selection: Omit<DeadTaskSelection, 'rows'>,
@@ -81,7 +82,7 @@ export const readMatchingDead = async (
       : unorderedSearch({ groups, from, queueIds: null, threadKeys, before: null });
   const { condition, parameters } = deadTaskSearch(selection);
   const statement = `
-    SELECT ${columns}, ${holdsItsThread} AS holds, (${condition}) AS is_similar
+    SELECT ${columns}, ${holdsItsThread} AS holds, (${condition}) AND NOT ${isOutdated} AS is_similar
     FROM dead_tasks t FORCE INDEX (${range.index}) WHERE ${range.condition} LIMIT ?`;
   return await readSimilar(sql, statement, [...parameters, ...range.parameters]);
 };

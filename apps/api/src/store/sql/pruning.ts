@@ -60,7 +60,7 @@ interface ExpiredKey {
 export type ExpiredRow = ExpiredKey & Readonly<Record<string, unknown>>;
 
 /** The parameter for `keysInQueues` that lists these rows. */
-export const keyRows = (rows: readonly ExpiredKey[]): string =>
+const keyRows = (rows: readonly ExpiredKey[]): string =>
   JSON.stringify(rows.map(({ queue_id: queue, bytes }) => ({ queue, hex: bytes.toString('hex') })));
 
 /** The rows that {@link pruningByExpiry} deletes. */

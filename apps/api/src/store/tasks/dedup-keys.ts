@@ -1,10 +1,9 @@
 import type { KnownTask } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy, idsOf } from '../../shared/collections.js';
-import { keysInQueues } from '../sql/deletions.js';
-import { sortedBytes } from '../sql/key-lists.js';
-import { type ExpiredRow, fromExpired, keyRows, pruningByExpiry } from '../sql/pruning.js';
-import { locateTasks } from './tasks.js';
+import { groupBy } from '../../shared/collections.js';
+import { rowTable, sortedBytes } from '../sql/key-lists.js';
+import { type ExpiredRow, fromExpired, pruningByExpiry } from '../sql/pruning.js';
+import { findRunnable } from './superseded-tasks.js';
 
 const noTask = '0';
 /** `kept_until` of a key that may outlast its window. The window is over once that column equals `expires_at`. */
@@ -22,11 +21,13 @@ const storeKeys =
   'INSERT INTO dedup_keys (queue_id, dedup_key, task_id, expires_at, digest, kept_until) VALUES ? ' +
   'ON DUPLICATE KEY UPDATE task_id = VALUES(task_id), expires_at = VALUES(expires_at), digest = VALUES(digest), ' +
   'kept_until = VALUES(kept_until)';
-/** A key that outlasts its window is looked at again after 10 minutes. */
 const postponeKeys = `
-  UPDATE ${keysInQueues} j
+  UPDATE ${rowTable({ queue: 'BIGINT', hex: 'VARCHAR(800) CHARACTER SET ascii', task: 'BIGINT', minutes: 'INT' })} j
   STRAIGHT_JOIN dedup_keys d FORCE INDEX (PRIMARY) ON d.queue_id = j.queue AND d.dedup_key = UNHEX(j.hex)
-  SET d.expires_at = NOW(3) + INTERVAL 10 MINUTE, d.kept_until = NOW(3) + INTERVAL 10 MINUTE`;
+  SET d.task_id = j.task, d.expires_at = NOW(3) + INTERVAL j.minutes MINUTE,
+    d.kept_until = NOW(3) + INTERVAL j.minutes MINUTE`;
+/** When a key that outlasts its window is looked at again. Dead and cancelled tasks can stay for months. */
+const recheckMinutes = { live: 10, ended: 24 * 60 };
 
 interface KeyRow {
   queue_id: number;
@@ -99,8 +100,8 @@ export interface DedupWindow extends QueueKey {
   readonly expiresAtMs: number;
   /** A SHA-256 of the task's content, in hexadecimal. */
   readonly digest: string;
-  /** Whether the key outlasts its window for as long as the task is live. */
-  readonly isKeptWhileLive: boolean;
+  /** Whether the key outlasts its window for as long as its task may still run. */
+  readonly isKept: boolean;
 }
 
 /** Starts deduplication windows. This transaction must have locked their keys. */
@@ -109,31 +110,38 @@ export const openDedupWindows = (sql: Sql, windows: readonly DedupWindow[]): voi
   const rows = windows
     .map((window) => ({ ...window, bytes: Buffer.from(window.key, 'utf8') }))
     .sort((left, right) => left.queueId - right.queueId || left.bytes.compare(right.bytes))
-    .map(({ queueId, bytes, taskId, expiresAtMs, digest, isKeptWhileLive }) => [
+    .map(({ queueId, bytes, taskId, expiresAtMs, digest, isKept }) => [
       queueId,
       bytes,
       taskId,
       new Date(expiresAtMs),
       storedDigest(taskId, digest),
-      isKeptWhileLive ? notYetPostponed : null,
+      isKept ? notYetPostponed : null,
     ]);
   sql.defer(storeKeys, [rows]);
 };
 
-const postponeKeysOfLiveTasks = async (sql: Sql, expired: readonly ExpiredRow[]): Promise<void> => {
-  const kept = expired.filter((row) => row['kept_until'] !== null);
-  const liveIds = new Set(
-    idsOf(
-      await locateTasks(
-        sql,
-        kept.map((row) => String(row['task_id'])),
-      ),
-    ),
+/** A key moves on to a restart that has died, because the record that links the two tasks has a retention. */
+const postponeKeptKeys = async (sql: Sql, expired: readonly ExpiredRow[]): Promise<void> => {
+  const kept = expired
+    .filter((row) => row['kept_until'] !== null)
+    .map((row) => ({ queue: row.queue_id, hex: row.bytes.toString('hex'), task: String(row['task_id']) }));
+  const tasks = await findRunnable(
+    sql,
+    kept.map(({ task }) => task),
   );
-  const ofLive = kept.filter((row) => liveIds.has(String(row['task_id'])));
-  if (ofLive.length > 0) await sql.change(postponeKeys, [keyRows(ofLive)]);
+  const rows = kept.flatMap((key) => {
+    const task = tasks.get(key.task);
+    if (task === undefined) return [];
+    const minutes = task.table === 'tasks' ? recheckMinutes.live : recheckMinutes.ended;
+    return { ...key, task: task.table === 'dead_tasks' ? task.id : key.task, minutes };
+  });
+  if (rows.length > 0) await sql.change(postponeKeys, [JSON.stringify(rows)]);
 };
 
-/** Deletes up to `limit` keys whose windows have closed, except those that a live task keeps. Returns how many it saw. */
-export const pruneDedupKeys = pruningByExpiry('dedup_keys', 'dedup_key', postponeKeysOfLiveTasks);
+/**
+ * Deletes up to `limit` keys whose windows have closed, except those that a live, dead or cancelled task keeps. Returns
+ * how many it saw.
+ */
+export const pruneDedupKeys = pruningByExpiry('dedup_keys', 'dedup_key', postponeKeptKeys);
 export const fromExpiredDedupKeys = fromExpired('dedup_keys');

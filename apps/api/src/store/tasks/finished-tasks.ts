@@ -8,7 +8,7 @@ import { textOrNull } from '../sql/column-values.js';
 import { deferRows, idList, idTable, idValues, rowLists, rowTable } from '../sql/key-lists.js';
 import { byIds, lockOldest } from '../sql/pruning.js';
 import type { TaggedTask } from './task-tags.js';
-import { carriedColumns, carriedFrom, carriedInto } from './tasks.js';
+import { carriedColumns, carriedFrom, carriedInto, supersederOfEnded } from './tasks.js';
 
 /** Map from a finished task's state to the number stored in `finished_tasks.state`. */
 export const finishedState = { COMPLETED: 1, RESTARTED: 2, FORWARDED: 3, CANCELLED: 4 } as const;
@@ -77,19 +77,20 @@ const copyCompletedToFinished = `
     ON l.slot = ${leaseKeyOfTask('t')}
   WHERE t.id IN (?)`;
 const copyDeadToFinished = `
-  INSERT INTO finished_tasks (id, ${carriedInto}, ${ownColumns}, first_token)
+  INSERT INTO finished_tasks (id, ${carriedInto}, ${ownColumns}, first_token, superseded_by)
   SELECT d.id, ${carriedFrom('d')}, ${finishedState.RESTARTED}, j.ended, ${hourOf('j.ended')}, NULL, NULL, NULL,
-    d.settled_token, j.successor, d.error_type, d.error_message, j.token
+    d.settled_token, j.successor, d.error_type, d.error_message, j.token, d.superseded_by
   FROM ${rowTable({ id: 'BIGINT', ended: 'DATETIME(3)', successor: 'BIGINT', token: 'BIGINT' })} j
   STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id`;
 const joinById = `${idTable} j STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id`;
 const selectFinishedById = `
-  SELECT f.id, f.queue_id, f.state, f.settled_token, f.successor_id, f.error_type, f.tags FROM ${joinById}`;
+  SELECT f.id, f.queue_id, f.state, f.settled_token, f.successor_id, f.error_type, f.tags, f.superseded_by FROM ${joinById}`;
 const lockFinishedById = `${selectFinishedById} FOR UPDATE`;
 const copyFinishedToDead = `
-  INSERT INTO dead_tasks (id, ${carriedInto}, died_at, error_type, error_message, error_group, settled_token)
-  SELECT f.id, ${carriedFrom('f')}, j.died, f.error_type, f.error_message, UNHEX(j.grouped), f.settled_token
-  FROM ${rowTable({ id: 'BIGINT', died: 'DATETIME(3)', grouped: 'CHAR(16) CHARACTER SET ascii' })} j
+  INSERT INTO dead_tasks (id, ${carriedInto}, died_at, error_type, error_message, error_group, settled_token, superseded_by)
+  SELECT f.id, ${carriedFrom('f')}, j.died, f.error_type, f.error_message, UNHEX(j.grouped), f.settled_token,
+    COALESCE(j.newer, f.superseded_by)
+  FROM ${rowTable({ id: 'BIGINT', died: 'DATETIME(3)', grouped: 'CHAR(16) CHARACTER SET ascii', newer: 'BIGINT' })} j
   STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id`;
 const deleteFinishedById = `DELETE f FROM ${joinById}`;
 const isExpired = 'queue_id = ? AND state = ? AND finished_at < ?';
@@ -104,6 +105,7 @@ export interface FinishedRecord extends TaggedTask {
   readonly settledToken: string | null;
   readonly successorId: string | null;
   readonly errorType: string | null;
+  readonly supersededBy: string | null;
 }
 
 interface FinishedRow {
@@ -114,6 +116,7 @@ interface FinishedRow {
   successor_id: string | null;
   error_type: string | null;
   tags: string | null;
+  superseded_by: string | null;
 }
 
 const byId = (rows: readonly FinishedRow[]): Map<string, FinishedRecord> =>
@@ -128,6 +131,7 @@ const byId = (rows: readonly FinishedRow[]): Map<string, FinishedRecord> =>
         successorId: row.successor_id,
         errorType: row.error_type,
         tags: row.tags,
+        supersededBy: row.superseded_by,
       },
     ]),
   );
@@ -171,13 +175,26 @@ export const insertRestarted = async (
   await deferRows(sql, copyDeadToFinished, rows);
 };
 
-/** Returns restarted tasks to the DLQ as they were, with their time of death and their error group. */
+/**
+ * Returns restarted tasks to the DLQ as they were, with their time of death and their error group. `supersededBy` is the
+ * mark that the restart has got meanwhile.
+ */
 export const returnToDead = async (
   sql: Sql,
-  returning: readonly { readonly id: string; readonly diedAtMs: number; readonly group: string | null }[],
+  returning: readonly {
+    readonly id: string;
+    readonly diedAtMs: number;
+    readonly group: string | null;
+    readonly supersededBy: string | null;
+  }[],
 ): Promise<void> => {
   if (returning.length === 0) return;
-  const rows = returning.map(({ id, diedAtMs, group }) => ({ id, died: sqlTime(diedAtMs), grouped: group }));
+  const rows = returning.map(({ id, diedAtMs, group, supersededBy }) => ({
+    id,
+    died: sqlTime(diedAtMs),
+    grouped: group,
+    newer: supersededBy ?? undefined,
+  }));
   for (const list of rowLists(rows)) await sql.change(copyFinishedToDead, [list]);
   noteReturns(sql, idsOf(returning));
 };
@@ -229,6 +246,7 @@ export interface CancelledTask {
   /** Whether the task was pinned: first in its thread regardless of its scheduled time (R23, R24). */
   readonly wasPinned: boolean;
   readonly joinId: string | null;
+  readonly isSuperseded: boolean;
 }
 
 /** An SQL condition that is true if the live task `t` is pinned to the front of its thread. */
@@ -237,11 +255,11 @@ export const isPinnedTask = `(
 const copyLiveToCancelled = `
   INSERT INTO finished_tasks (id, ${carriedInto}, state, finished_at, finished_hour, pinned, superseded_by, settled_token)
   SELECT t.id, ${carriedFrom('t')}, ${finishedState.CANCELLED}, ?, ${hourOf('?')}, ${isPinnedTask},
-    t.superseded_by, j.token
+    ${supersederOfEnded}, j.token
   FROM ${rowTable({ id: 'BIGINT', token: 'BIGINT' })} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 const joinCancelled = `
   STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id WHERE f.state = ${finishedState.CANCELLED}`;
-const selectCancelled = `SELECT f.id, f.queue_id, f.thread_id, f.pinned, f.join_id FROM ${idTable} j ${joinCancelled}`;
+const selectCancelled = `SELECT f.id, f.queue_id, f.thread_id, f.pinned, f.join_id, f.superseded_by FROM ${idTable} j ${joinCancelled}`;
 const changedByRestore: Readonly<Record<string, string>> = {
   thread_key: 'UNHEX(j.hex)',
   join_id: 'j.joined',
@@ -249,8 +267,8 @@ const changedByRestore: Readonly<Record<string, string>> = {
 };
 const restoredColumns = carriedColumns.map((name) => changedByRestore[name] ?? `f.${name}`);
 const copyCancelledToLive = `
-  INSERT INTO tasks (id, ${carriedInto}, ready_priority)
-  SELECT f.id, ${restoredColumns.join(', ')}, f.priority
+  INSERT INTO tasks (id, ${carriedInto}, ready_priority, outdated_by)
+  SELECT f.id, ${restoredColumns.join(', ')}, f.priority, f.superseded_by
   FROM ${rowTable({ id: 'BIGINT', hex: 'CHAR(32) CHARACTER SET ascii', joined: 'BIGINT' })} j ${joinCancelled}
   ON DUPLICATE KEY UPDATE tasks.id = tasks.id`;
 
@@ -275,6 +293,7 @@ export const readCancelled = async (sql: Sql, ids: readonly string[]): Promise<C
     thread_id: Buffer | null;
     pinned: number;
     join_id: string | null;
+    superseded_by: string | null;
   }>(selectCancelled, [idList(ids)]);
   return rows.map((row) => ({
     id: row.id,
@@ -282,6 +301,7 @@ export const readCancelled = async (sql: Sql, ids: readonly string[]): Promise<C
     threadId: textOrNull(row.thread_id),
     wasPinned: row.pinned === 1,
     joinId: row.join_id,
+    isSuperseded: row.superseded_by !== null,
   }));
 };
 

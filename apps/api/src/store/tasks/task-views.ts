@@ -95,7 +95,7 @@ const ownColumns: Readonly<Record<TaskTable, string>> = {
     COALESCE(l.heard_at, l.started_at) AS lease_heard_at, l.progress AS lease_progress, t.ready_priority,
     t.possibly_run, t.superseded_by,
     EXISTS (SELECT 1 FROM leases r WHERE r.slot = t.thread_key AND r.reserved_ids IS NOT NULL) AS may_be_reserved`,
-  dead_tasks: `t.died_at AS ended_at, t.error_type, t.error_message, t.error_group,
+  dead_tasks: `t.died_at AS ended_at, t.error_type, t.error_message, t.error_group, t.superseded_by,
     ${hasExpired.dead_tasks} AS has_expired`,
   finished_tasks: `t.finished_at AS ended_at, t.error_type, t.error_message, t.state AS finished_state, t.worker_id,
     t.started_at, t.successor_id, t.superseded_by, ${hasExpired.finished_tasks} AS has_expired`,

@@ -28,6 +28,9 @@ export const carriedColumns = [
 export const carriedFrom = (alias: string): string =>
   carriedColumns.map((name) => `${alias}.${name}`).join(', ');
 
+/** SQL for the newer task that supersedes the live task `t` once `t` is dead or cancelled (D5). */
+export const supersederOfEnded = 'COALESCE(t.superseded_by, t.outdated_by)';
+
 /** {@link carriedColumns} for an INSERT. */
 export const carriedInto = carriedColumns.join(', ');
 
@@ -61,8 +64,8 @@ export interface LiveTask extends TaskLocation, TaskAttributes {
   readonly isPossiblyRun: boolean;
   /** The newer task that took this task's dedup key while a worker had this task (D2). */
   readonly supersededBy: string | null;
-  /** Whether a worker has had the task in an attempt that did not count (R11). */
-  readonly wasReleased: boolean;
+  /** Whether that newer task came with `replace`, and so takes this task's place in a thread with strict order. */
+  readonly passesPlace: boolean;
   /** The task's consecutive lapses. Enough of them make it a suspect, which may be crashing its workers (R33). */
   readonly lapses: number;
   /** The task's effective priority: its own, or a priority inherited from another member of its thread (R21). */
@@ -77,6 +80,7 @@ export interface TaskUpdate {
   readonly eligibleAtMs: number | null;
   /** Whether the task goes into the lane of its limit key (see `claim/lanes.ts`). */
   readonly isParked?: boolean;
+  /** Whether a worker has had the task in an attempt that did not count. Only replicas of 0.13.0 read this. */
   readonly isReleased?: boolean;
 }
 
@@ -100,7 +104,7 @@ export interface LiveTaskRow extends TaskRow {
   awaited: number;
   possibly_run: number;
   superseded_by: string | null;
-  released: number;
+  passes_place: number;
   lapses: number;
   ready_priority: number;
 }
@@ -109,7 +113,7 @@ const byId = 'FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)';
 /** The columns of a {@link LiveTask} `t`. */
 export const liveColumns =
   't.id, t.queue_id, t.thread_key, t.thread_id, t.type, t.awaited, t.attempt, t.max_attempts, t.scheduled_at, ' +
-  `t.enqueued_at, t.ready_at, t.payload_bytes, t.ready_priority, t.possibly_run, t.superseded_by, t.released, ` +
+  `t.enqueued_at, t.ready_at, t.payload_bytes, t.ready_priority, t.possibly_run, t.superseded_by, t.passes_place, ` +
   `t.lapses, ${attributesFrom('t')}`;
 const selectOwnBackoff = 'SELECT backoff FROM tasks WHERE id = ?';
 const selectLocations = `SELECT /* any order */ t.id, t.queue_id, t.thread_key ${byId}`;
@@ -156,7 +160,7 @@ export const liveTaskOf = (row: LiveTaskRow): LiveTask => {
     isAwaited: row.awaited === 1,
     isPossiblyRun: row.possibly_run === 1,
     supersededBy: row.superseded_by,
-    wasReleased: row.released === 1,
+    passesPlace: row.passes_place === 1,
     lapses: row.lapses,
     readyPriority: row.ready_priority,
     backoff: attributes.backoff,

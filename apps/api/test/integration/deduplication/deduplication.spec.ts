@@ -246,7 +246,12 @@ describe('A dedupMode', () => {
     const payload = { text: '"😀\\' };
     expect(await send(elsewhere, queue, { ...member, payload })).toEqual({
       status: 200,
-      task: { ...first, payload, deduplicated: true },
+      task: {
+        ...first,
+        payload,
+        deduplicated: true,
+        idempotencyKey: expect.not.stringMatching(first.idempotencyKey),
+      },
     });
     const running = await here.takeOne(queue);
     const second = await here.enqueue(queue, { ...member, payload: 3 });

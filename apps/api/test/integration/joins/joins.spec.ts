@@ -2,7 +2,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { join as joinSchema, pageOf, routes } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
-import { eventually, sweepOnce } from '@spool/test-bed/support/eventually.js';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
+import { eventually, sweepOnce, until } from '@spool/test-bed/support/eventually.js';
 import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { withoutRecording } from '@spool/test-bed/support/statement-recorder.js';
@@ -105,7 +106,7 @@ describe('A join', () => {
   });
 
   it('takes a restored task back only while it is open (J3)', async () => {
-    const { queue, id, ids } = await makeJoin(2);
+    const { queue, id, ids } = await makeJoin(2, { waitForDead: false });
     const running = await here.takeOne(queue);
     const change = (action: 'cancel' | 'restore') =>
       operations.run({ action, filter: { queue, ids: ids.slice(1) } });
@@ -142,7 +143,10 @@ describe('A join', () => {
     );
     const jobs = [spool, sibling].map(({ application }) => application.app.get(RecountJoins));
     for (let run = 0; run < 2; run += 1) await Promise.all(jobs.map((job) => job.run()));
-    expect((await untilClosed(id)).counts).toEqual({ live: 0, completed: 0, dead: 0, removed: 2 });
+    expect(await afterLook(id)).toMatchObject({
+      blocked: true,
+      counts: { live: 0, completed: 0, dead: 0, removed: 2 },
+    });
     expect(await afterLook(untouched.id)).toMatchObject({ state: 'open', counts: { live: 2 } });
   });
 
@@ -176,6 +180,74 @@ describe('A join', () => {
     expect((await call('GET', `/v1/joins/${other.id}`)).status).toBe(404);
     const pages = await here.pages(pageOf(joinSchema), '/v1/joins?limit=2');
     expect(idsOf(pages.flat()).slice(0, 2)).toEqual([other.id, id]);
+  });
+});
+
+describe('A join whose tasks have not all completed (J3)', () => {
+  const close = (id: string) => elsewhere.call('POST', `/v1/joins/${id}/close`);
+  const die = async ({ queue }) => here.fail([await here.takeOne(queue)], { retryable: false });
+  const operate = (action) => (join) => operations.run({ action, filter: { queue: join.queue } });
+
+  it.each([
+    ['cancelled', () => ({}), operate('cancel')],
+    ['purged', () => ({}), operate('purge')],
+    ['erased', () => ({}), operate('erase')],
+    ['deleted while it ran', () => ({}), async ({ queue }) => here.delete([(await here.takeOne(queue)).id])],
+    ['discarded', () => ({ deadLetter: { mode: 'discard' } }), die],
+    ['forwarded', async () => ({ deadLetter: { mode: 'forward', queue: await here.makeQueue() } }), die],
+    [
+      'cancelled for its expiry',
+      () => ({ onExpiry: 'cancel', ttlMs: 1_000 }),
+      ({ id }) => until('the expiry', async () => (await read(id)).counts.live === 0),
+    ],
+    [
+      'restarted and then deleted',
+      () => ({}),
+      async (join) => {
+        await die(join);
+        await here.delete([okOf(await here.restart({ ids: join.ids })).newId]);
+      },
+    ],
+  ])('is blocked by a task that was %s, until an operator closes it', async (_, configure, end) => {
+    const join = await makeJoin(1, {}, await configure());
+    await end(join);
+    expect(await afterLook(join.id)).toMatchObject({ state: 'open', blocked: true, abandoned: 1 });
+    const [first, second] = await Promise.all([close(join.id), close(join.id)]);
+    expect(first).toMatchObject({
+      status: 200,
+      body: { state: 'closed', counts: { live: 0, completed: 0 } },
+    });
+    expect(second.body).toEqual(first.body);
+    expect(first.body).not.toHaveProperty('blocked');
+    expect(idsOf(await here.dequeue(join.mail, { max: 2 }))).toEqual([first.body.taskId]);
+  });
+
+  it('is a problem, and closes by itself once its restored tasks have completed', async () => {
+    const { queue, id } = await makeJoin(3);
+    await operate('cancel')({ queue });
+    expect(await problemsOf(queue)).toContainEqual(
+      expect.objectContaining({ kind: 'blocked-join', numbers: { deadTasks: 0, abandonedTasks: 3 } }),
+    );
+    await operations.run({ action: 'restore', filter: { joinId: id } });
+    expect(await afterLook(id)).not.toHaveProperty('abandoned');
+    await here.complete(await here.dequeue(queue, { max: 3 }));
+    expect((await untilClosed(id)).counts).toMatchObject({ completed: 3, removed: 0 });
+  });
+
+  it('can be closed beside a dead task, but not while a task is live or by a stranger', async () => {
+    const { queue, id } = await makeJoin(1);
+    expect((await close(id)).body).toMatchObject({ code: 'conflict' });
+    await die({ queue });
+    const stranger = await callerForQueues(spool, [await here.makeQueue()], ['operate']);
+    expect((await stranger('POST', `/v1/joins/${id}/close`)).status).toBe(404);
+    expect((await close(id)).body).toMatchObject({ state: 'closed', counts: { dead: 1 } });
+  });
+
+  it('closes without them if an earlier release has stored it', async () => {
+    const join = await makeJoin(1);
+    await byHand(spool, 'UPDATE joins SET needs_completion = DEFAULT WHERE id = ?', [join.id]);
+    await operate('cancel')(join);
+    expect((await untilClosed(join.id)).counts).toMatchObject({ removed: 1 });
   });
 });
 

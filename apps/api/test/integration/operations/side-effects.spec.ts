@@ -109,11 +109,20 @@ describe('The side effects in a preview', () => {
     const threadId = freshName('order');
     const { queue, filter, closedJoins } = await makeJoin([{ threadId }, {}], true);
     await here.fail([await here.takeOne(queue)], { retryable: false });
-    expect((await operations.run({ action: 'purge', filter })).sideEffects).toEqual({ leaveJoin: 1 });
+    expect(await previewed({ action: 'delete', filter })).toEqual({ leaveJoin: 1 });
+    await here.complete([await here.takeOne(queue)]);
     for (const action of ['delete', 'drop'] as const)
       expect(await previewed({ action, filter })).toEqual({ leaveJoin: 1, closedJoins });
     expect(await foreseen({ action: 'drop', threadId })).toEqual({ leaveJoin: 1, closedJoins });
     expect(await previewed({ action: 'restart', filter })).toBeUndefined();
+  });
+
+  it('say that tasks which never ran block their join, also after its dead tasks are deleted', async () => {
+    const { queue, filter } = await makeJoin([{}, {}, {}], true);
+    await here.fail([await here.takeOne(queue)], { retryable: false });
+    expect(await previewed({ action: 'cancel', filter })).toEqual({ blockJoin: 2 });
+    expect((await operations.run({ action: 'purge', filter })).sideEffects).toEqual({ blockJoin: 2 });
+    expect(await previewed({ action: 'delete', filter })).toEqual({ leaveJoin: 1 });
   });
 
   it('leave out a dead task that its join does not wait for', async () => {

@@ -194,7 +194,10 @@ export const runOperation = async (
   const byQueue = describeQueues(preview);
   const subjects = `${counted(eligible, subject)}${byQueue === '' ? '' : ` (${byQueue})`}`;
   noteGroups(context, preview);
-  for (const { code, count } of preview.notEligible) output.note(`${count} left out: ${code}`);
+  for (const { code, count } of preview.notEligible)
+    output.note(
+      `${count} left out: ${code}${code === 'superseded' ? ' by newer tasks. To run one anyway, name its id.' : ''}`,
+    );
   warnOfHolds(context, preview);
   warnOfPending(context, preview);
   warnOfEarlierDead(context, preview);

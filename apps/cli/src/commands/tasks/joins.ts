@@ -6,11 +6,13 @@ import { formatTime, type Column, type ConfirmOptions } from '../../terminal.js'
 
 const countNames = ['live', 'completed', 'dead', 'removed'] as const;
 
+const stateOf = ({ state, blocked }: Join): string => (blocked === true ? `${state}, blocked` : state);
+
 const joinColumns: readonly Column<Join>[] = [
   { title: 'ID', value: ({ id }) => id, align: 'right' },
   { title: 'NAME', value: ({ name }) => name },
   { title: 'QUEUE', value: ({ queue }) => queue },
-  { title: 'STATE', value: ({ state }) => state },
+  { title: 'STATE', value: stateOf },
   ...countNames.map((name): Column<Join> => ({
     title: name.toUpperCase(),
     value: ({ counts }) => counts[name],
@@ -19,14 +21,22 @@ const joinColumns: readonly Column<Join>[] = [
   { title: 'CREATED', value: ({ createdAt }) => formatTime(createdAt) },
 ];
 
-const showJoin = async ({ client, output }: CommandContext, id: string): Promise<void> => {
+const noteAbandoned = ({ output }: CommandContext, { id, abandoned }: Join): void => {
+  if (abandoned === undefined) return;
+  output.note(
+    `${counted(abandoned, 'task')} ended without completing, so the join does not close by itself. Restore its cancelled tasks, or run its final task anyway: spool joins close ${id}`,
+  );
+};
+
+const showJoin = async (context: CommandContext, id: string): Promise<void> => {
+  const { client, output } = context;
   const join = await client.joins.get(id);
   if (output.isJson) return await output.document(join);
   await output.details([
     ['join', join.id],
     ['name', join.name],
     ['queue', join.queue],
-    ['state', join.state],
+    ['state', stateOf(join)],
     ['waits for dead', join.waitForDead ? 'yes' : 'no'],
     ...countNames.map((name) => [name, join.counts[name]] as const),
     ['created', formatTime(join.createdAt)],
@@ -37,6 +47,7 @@ const showJoin = async ({ client, output }: CommandContext, id: string): Promise
     ['  thread', join.finalTask.threadId],
   ]);
   if (join.state === 'open') output.note(`List its tasks: spool tasks --join ${join.id}`);
+  noteAbandoned(context, join);
 };
 
 const causeColumns: readonly Column<JoinCause>[] = [
@@ -46,12 +57,15 @@ const causeColumns: readonly Column<JoinCause>[] = [
   { title: 'OLDEST', value: ({ oldestTaskId }) => oldestTaskId, align: 'right' },
 ];
 
-const explainJoin = async ({ client, output }: CommandContext, id: string): Promise<void> => {
+const explainJoin = async (context: CommandContext, id: string): Promise<void> => {
+  const { client, output } = context;
   const explanation = await client.joins.explain(id);
   if (output.isJson) return await output.document(explanation);
   const { causes, others } = explanation;
+  const join = await client.joins.get(id);
+  noteAbandoned(context, join);
   if (causes.length > 0) await output.table(causeColumns, causes);
-  else if (others === 0) await output.line(`Join ${id} waits for no task.`);
+  else if (others === 0 && join.abandoned === undefined) await output.line(`Join ${id} waits for no task.`);
   if (others > 0)
     output.note(
       `Not listed: ${counted(others, 'task')}, in queues that you may not read or beyond what one call counts.`,
@@ -65,7 +79,7 @@ interface JoinListOptions extends PagingOptions {
 
 /** `spool joins …` */
 export const addJoins = (program: Command): void => {
-  const joins = program.command('joins').alias('join').description('List, show and delete joins');
+  const joins = program.command('joins').alias('join').description('List, show, close and delete joins');
   listCommand(joins, 'list', 'List joins, newest first')
     .option('-q, --queue <queue>', 'only joins whose batch was enqueued in this queue')
     .addOption(new Option('-s, --state <state>', 'in this state').choices(['open', 'closed']))
@@ -83,6 +97,15 @@ export const addJoins = (program: Command): void => {
   subcommand(joins, 'explain <id>', 'Count the tasks that a join waits for, by cause and queue').action(
     withContext(explainJoin),
   );
+  subcommand(joins, 'close <id>', 'Run the final task of a blocked join anyway')
+    .option('-y, --yes', 'do not ask for confirmation')
+    .action(
+      withContext(async ({ client, output }, id: string, options: ConfirmOptions) => {
+        await output.confirm(`Run the final task of join ${id}, although its work is not done?`, options);
+        const join = await client.joins.close(id);
+        await output.result(join, `Join ${id} is closed, and its final task is enqueued.`);
+      }),
+    );
   subcommand(
     joins,
     'delete <id>',
