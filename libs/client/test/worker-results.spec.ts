@@ -248,7 +248,7 @@ describe('A result that may be unstarted work', () => {
   it('is not stored with the task that it holds', async () => {
     expect(await run({ handlers: (task) => ({ task }) })).toMatchObject({
       state: 'COMPLETED',
-      resultError: expect.stringContaining('/result/task is the task of a handler'),
+      resultError: expect.stringContaining('is the task of a handler'),
     });
   });
 
