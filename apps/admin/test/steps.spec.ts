@@ -109,6 +109,21 @@ describe('joins', () => {
     await expectShown(page.getByRole('button', { name: /^Restart 1 / }));
   });
 
+  it('that cancelled tasks block offer to restore those, or to run the final task anyway', async () => {
+    const queue = await tasks.makeQueue();
+    const { join } = await stage.client.tasks.enqueueJoin(queue, [{ payload: 1 }], { task: { payload: 2 } });
+    await stage.client.operations.create({ action: 'cancel', filter: { queue } });
+    const page = await stage.open(`/joins/${join.id}`);
+    await expectShown(page.getByText('1 task ended without completing'));
+    await page.getByRole('button', { name: 'Restore cancelled tasks' }).click();
+    await expectShown(page.getByRole('button', { name: /^Restore 1 / }));
+    await stage.open(`/joins/${join.id}`);
+    await page.getByRole('button', { name: 'Run the final task anyway' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Run the final task' }).click();
+    await expectShown(page.getByText('Its tasks have ended, and the final task was enqueued.'));
+    expect(await tasks.takeOne(queue)).toMatchObject({ payload: 2 });
+  });
+
   it('are deleted while they are open', async () => {
     const { id, queue } = await makeJoin();
     const page = await stage.load(`/joins/${id}`);

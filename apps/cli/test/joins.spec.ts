@@ -26,7 +26,9 @@ describe('The command line: joins', () => {
     await tasks.enqueue(queue);
     await tasks.fail([...held.slice(1), await tasks.takeOne(queue)]);
 
-    expect(await printed('joins', '-q', queue, '-s', 'open')).toMatch(/March <b> +\S+ +open +0 +1 +1 +0 /);
+    expect(await printed('joins', '-q', queue, '-s', 'open')).toMatch(
+      /March <b> +\S+ +open, blocked +0 +1 +1 +0 /,
+    );
     const dead = await cli.json<Page<TaskSummary>>('tasks', '--join', join.id, '--state', 'DEAD');
     expect(idsOf(dead.items)).toEqual(ids.slice(1));
     expect(await printed('tasks', 'show', ids[1] ?? '')).toMatch(new RegExp(`\njoin +${join.id}\n`));
@@ -47,6 +49,20 @@ describe('The command line: joins', () => {
     );
     expect(await printed('tasks', 'show', final.id)).toMatch(new RegExp(`final task of join +${join.id}\n`));
     expect(await cli.run(['joins', 'delete', join.id, '--yes'])).toMatchObject({ code: 1 });
+  });
+
+  it('restores the cancelled tasks of a blocked join, or closes it when that is confirmed', async () => {
+    const queue = await tasks.makeQueue();
+    const { join } = await enqueueJoin(queue, '1');
+    const bulk = (action) => cli.run(['bulk', action, '--join', join.id, '--yes']);
+    expect((await bulk('cancel')).stderr).toContain('1 task will not complete, which blocks its join.');
+    await bulk('restore');
+    expect(await cli.run(['joins', 'close', join.id, '--yes'])).toMatchObject({ code: 1 });
+    await bulk('cancel');
+    expect((await cli.run(['joins', 'explain', join.id])).stderr).toContain(`spool joins close ${join.id}`);
+    expect(await cli.run(['joins', 'close', join.id])).toMatchObject({ code: 2 });
+    expect(await cli.json('joins', 'close', join.id, '--yes')).toMatchObject({ state: 'closed' });
+    expect(await tasks.takeOne(queue)).toMatchObject({ type: 'summary' });
   });
 
   it('deletes an open join only when that is confirmed, and keeps its tasks', async () => {

@@ -100,7 +100,13 @@ async function* bulkCommands(q: string) {
   yield* [`bulk move --queue ${q} --to-queue ${other} --yes`, `bulk purge --queue ${other} --yes`];
   yield `enqueue ${q} 1 --join {"payload":1}`;
   const [join] = (await read(`joins?queue=${q}`)).items;
-  yield* [`joins list`, `joins show ${join.id}`, `joins explain ${join.id}`, `joins delete ${join.id} --yes`];
+  yield* [
+    `joins list`,
+    `joins show ${join.id}`,
+    `joins explain ${join.id}`,
+    `joins close ${join.id} --yes ?`,
+    `joins delete ${join.id} --yes`,
+  ];
   yield* [`queues purge ${q} --yes`, `bulk erase --queue ${q} --yes`];
 }
 

@@ -143,10 +143,12 @@ describe.each(shopKinds)('The relay on %s', (kind) => {
     for (const statement of [pageInsert, codeOf('docs/guides/outbox.md', 'sql')])
       await sql(statement.replace('receipts', queue));
     const connection = await shop().connect();
+    await connection.query('BEGIN');
     await outbox().enqueue(connection, queue, {
       threadId: 'customer-42',
       payload: new JsonText('[1.0,9007199254740993]'),
     });
+    await connection.query('COMMIT');
     connection.release();
     await insert([
       queue,
@@ -351,7 +353,9 @@ describe.each(shopKinds)('The relay on %s', (kind) => {
     });
     const send = async (payload: string) => {
       const connection = await shop().connect();
+      await connection.query('BEGIN');
       await outbox().enqueue(connection, queue, { payload });
+      await connection.query('COMMIT');
       connection.release();
       await untilPending(0);
       expect(JSON.parse(await takePayload(queue))).toBe(payload);

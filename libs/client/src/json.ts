@@ -120,7 +120,7 @@ const findLostMeaning = (name: string, value: unknown, isOfTask: boolean): strin
  * Throws a RangeError for NaN, an invalid Date, and an Infinity that does not mean "no limit". An infinite duration is
  * replaced by Spool's maximum where that is known. Returns the body, or a copy if anything was replaced.
  */
-export function sendableBody<Body>(body: Body, needsPayload: boolean, path?: string, unused?: unknown): Body;
+export function sendableBody<Body>(body: Body, needsPayload: boolean, path?: string): Body;
 export function sendableBody(body: unknown, needsPayload: boolean, path = ''): unknown {
   if (!isRecord(body)) return body;
   // The patch of a schedule can have a task without a payload.

@@ -188,3 +188,11 @@ describe('A worker and expiry', () => {
     },
   );
 });
+
+describe('The outbox of a MemorySpool', () => {
+  it('counts a ttlMs on the clock of the MemorySpool', async () => {
+    memory = new MemorySpool({ queues: { codes: {} }, now: new Date('2040-01-01T00:00:00Z') });
+    await memory.outbox.enqueue({}, 'codes', { payload: 1, ttlMs: 1_000 });
+    expect(memory.tasks()).toMatchObject([{ state: 'ENQUEUED', expiresAt: '2040-01-01T00:00:01.000Z' }]);
+  });
+});

@@ -10,7 +10,7 @@ import { timestampOut } from './time.js';
 export const joinState = z.enum(['open', 'closed']);
 export type JoinState = z.infer<typeof joinState>;
 
-/** The tasks of a batch with their follow-ups, and the task that is enqueued when they have ended (J1 to J4). */
+/** The tasks of a batch with their follow-ups, and the task that is enqueued when they have ended (J1 to J5). */
 export const join = z.object({
   id: joinId,
   name: z.string().nullable(),

@@ -228,7 +228,7 @@ export const finalTask = z
   });
 export type FinalTask = z.output<typeof finalTask>;
 
-/** Makes a join of the tasks of a batch (J1 to J4). */
+/** Makes a join of the tasks of a batch (J1 to J5). */
 export const newJoin = z.strictObject({
   name: orUnset(joinName).describe('A name by which people can recognise the join.'),
   task: finalTask,

@@ -94,6 +94,34 @@ describe('A rolling upgrade from the last release', () => {
     });
   });
 
+  it('keeps a dead task of the old replica from being restarted over a newer version', async () => {
+    const version = { dedupKey: 'record', dedupMode: 'replace' };
+    const { address, take } = await makeQueue(old, {}, [{ payload: 1, ...version }]);
+    const [{ id, leaseToken }] = await take();
+    await send(old, 'POST', `/v1/tasks/${id}/fail`, {
+      leaseToken,
+      retryable: false,
+      error: { message: 'No.' },
+    });
+    await send(next, 'POST', `${address}/tasks`, { payload: 2, ...version });
+    const filter = { queue: address.split('/').at(-1) };
+    const restart = await send(next, 'POST', '/v1/operations', { action: 'restart', filter });
+    expect(await send(old, 'GET', `/v1/operations/${restart.id}`)).toMatchObject({ total: 0 });
+    expect(await take()).toMatchObject([{ payload: 2 }]);
+  });
+
+  it('closes a join whose tasks both replicas complete', async () => {
+    const { address, take } = await makeQueue(old, {}, [{ payload: 0 }]);
+    await take();
+    const batch = { tasks: [{ payload: 1 }, { payload: 2 }], join: { task: { payload: 3 } } };
+    const { join } = await send(next, 'POST', `${address}/tasks/batch`, batch);
+    const { tasks } = await send(old, 'POST', `${address}/dequeue`, { workerId: 'w', max: 2 });
+    for (const [place, { id, leaseToken }] of tasks.entries())
+      await send([old, next][place], 'POST', `/v1/tasks/${id}/complete`, { leaseToken });
+    await until('the end', async () => (await send(next, 'GET', `/v1/joins/${join.id}`)).state === 'closed');
+    expect(await take()).toMatchObject([{ payload: 3, join: { counts: { completed: 2 } } }]);
+  });
+
   it(
     'can be taken back, and the old replica then deletes no dead task early',
     async () => {

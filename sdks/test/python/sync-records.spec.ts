@@ -211,7 +211,7 @@ describe('The guide to syncing records', () => {
     expect(cancelled.items[0]?.supersededBy).toBeDefined();
   }, 300_000);
 
-  it('drops a refused version, and warns before a restart brings back an old one', async () => {
+  it('drops a refused version, and leaves a skipped one out of a restart', async () => {
     await startService();
     launch(relayCommand);
     const worker = launch(workerCommand);
@@ -225,8 +225,7 @@ describe('The guide to syncing records', () => {
     await client().threads.resolve(threadOf(skipped), { action: 'skip' });
     await worker.until('the end of all tasks', isDrained);
     await expectLastVersions();
-    expect(await shell(commandsWith('--dry-run'))).toMatch(
-      new RegExp(String.raw`In 1 thread, later tasks have already completed \(\d in ${threadOf(skipped)}\)`),
-    );
+    const restart = await client().operations.create({ action: 'restart', filter: { queue: 'crm' } });
+    expect(restart).toMatchObject({ total: 0, superseded: 1 });
   }, 300_000);
 });

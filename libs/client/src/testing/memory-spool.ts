@@ -97,8 +97,7 @@ export class MemorySpool {
   constructor({ queues = {}, now = new Date() }: MemorySpoolOptions = {}) {
     const store = new Store(now.getTime());
     for (const [name, configuration = {}] of Object.entries(queues)) {
-      // The last argument discards warnings, because `validate` below refuses the values that would cause one.
-      const sendable = sendableBody(configuration, false, '', () => undefined);
+      const sendable = sendableBody(configuration, false);
       putQueue(store, validate(queueName, name), validate(queueConfiguration, sendable));
     }
     const serve = fetchOf({

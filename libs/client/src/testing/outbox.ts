@@ -6,6 +6,8 @@ import type { NewTask } from '../tasks.js';
 
 /** An outbox without a database. It sends each row instead of storing it, so its table is always empty. */
 export class MemoryOutbox extends Outbox<object> {
+  protected override readonly isRelayed = false;
+
   constructor(client: SpoolClient) {
     super({
       dialect: 'mysql',

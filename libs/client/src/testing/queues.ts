@@ -1,6 +1,7 @@
 import {
   errorHeadline,
   isLive,
+  issuesOfRetentionChange,
   mergeQueuePatch,
   queueConfiguration,
   type HeldThread,
@@ -8,6 +9,7 @@ import {
   type HoldResult,
   type ThreadHold,
   type QueueConfiguration,
+  type QueuePatch,
   type ResolveRequest,
 } from '@spool/contracts';
 import { compareMembers } from '@spool/thread-engine';
@@ -16,7 +18,12 @@ import { checkPrecondition, pageOf, Refusal, Unsupported, validate, type RouteHa
 import { isoTime, type QueueRecord, type Store, type ThreadRecord } from './store.js';
 import { restart } from './tasks.js';
 
-const checkConfiguration = (store: Store, name: string, configuration: QueueConfiguration): void => {
+const checkConfiguration = (
+  store: Store,
+  name: string,
+  configuration: QueueConfiguration,
+  patch?: QueuePatch,
+): void => {
   for (
     let target = configuration.deadLetter.queue;
     target !== undefined;
@@ -30,6 +37,8 @@ const checkConfiguration = (store: Store, name: string, configuration: QueueConf
       );
   }
   const queue = store.queues.get(name);
+  const errors = issuesOfRetentionChange(queue?.configuration.retention, configuration.retention, patch);
+  if (errors[0] !== undefined) throw new Refusal('validation_failed', errors[0].message, { errors });
   if (
     queue !== undefined &&
     configuration.threadScope !== queue.configuration.threadScope &&
@@ -51,8 +60,13 @@ const issuesOf = (store: Store, name: string, configuration: QueueConfiguration)
 };
 
 /** Creates a queue, or replaces its configuration. */
-export const putQueue = (store: Store, name: string, configuration: QueueConfiguration): QueueRecord => {
-  checkConfiguration(store, name, configuration);
+export const putQueue = (
+  store: Store,
+  name: string,
+  configuration: QueueConfiguration,
+  patch?: QueuePatch,
+): QueueRecord => {
+  checkConfiguration(store, name, configuration, patch);
   const { nowMs } = store;
   const queue: QueueRecord = store.queues.get(name) ?? {
     id: store.queues.size,
@@ -86,7 +100,7 @@ export const queueHandlers = (store: Store): RouteHandlers => {
     },
     patchQueue: ({ params, body }) => {
       const merged = mergeQueuePatch(store.queue(params.queue).configuration, body);
-      return toQueue(store, putQueue(store, params.queue, validate(queueConfiguration, merged)));
+      return toQueue(store, putQueue(store, params.queue, validate(queueConfiguration, merged), body));
     },
     checkQueue: ({ params, body: { configuration, assumedQueues } }) => {
       if (configuration === null || assumedQueues.length > 0)

@@ -1,4 +1,5 @@
 import {
+  issuesOfCatchUpChange,
   mergeSchedulePatch,
   type Schedule,
   scheduleConfiguration,
@@ -53,11 +54,21 @@ const find = (store: Store, name: string): ScheduleRecord => {
   return schedule;
 };
 
-const checkConfiguration = (store: Store, { specs, queue }: ScheduleConfiguration): void => {
-  const errors = issuesOfSpecs(specs);
+const issuesOf = (store: Store, name: string, wanted: ScheduleConfiguration, patch?: SchedulePatch) => [
+  ...issuesOfSpecs(wanted.specs),
+  ...issuesOfCatchUpChange(store.schedules.get(name)?.configuration, wanted, patch),
+];
+
+const checkConfiguration = (
+  store: Store,
+  name: string,
+  wanted: ScheduleConfiguration,
+  patch?: SchedulePatch,
+): void => {
+  const errors = issuesOf(store, name, wanted, patch);
   const detail = errors.map(({ path, message }) => `${path}: ${message}`).join(' ');
   if (errors.length > 0) throw new Refusal('validation_failed', detail, { errors });
-  store.queue(queue);
+  store.queue(wanted.queue);
 };
 
 /** Creates or replaces a schedule. If the configuration omits `paused`, the schedule keeps its pause state. */
@@ -100,19 +111,22 @@ export const scheduleHandlers = (store: Store): RouteHandlers => {
   };
   return {
     putSchedule: ({ params: { name }, body, isOnlyCreate }) => {
-      checkConfiguration(store, body);
+      checkConfiguration(store, name, body);
       checkPrecondition('schedule', isOnlyCreate && store.schedules.has(name));
       return toSchedule(put(store, name, body));
     },
     patchSchedule: ({ params: { name }, body }) => {
       const configuration = merge(find(store, name), body);
-      checkConfiguration(store, configuration);
+      checkConfiguration(store, name, configuration, body);
       return toSchedule(put(store, name, configuration));
     },
     checkSchedule: ({ params, body: { configuration, assumedThreadScope } }) => {
       const { specs, queue, task } = configuration;
       const issues = [
-        ...issuesOfSpecs(specs).map((issue) => ({ code: 'validation_failed' as const, ...issue })),
+        ...issuesOf(store, params.name, configuration).map((issue) => ({
+          code: 'validation_failed' as const,
+          ...issue,
+        })),
         ...(store.queues.has(queue) || assumedThreadScope !== undefined
           ? []
           : [{ code: 'queue_not_found' as const, path: '/queue', message: `There is no queue "${queue}".` }]),

@@ -1,5 +1,5 @@
 import { counted, type DeadTask, formatCount } from '@spool/contracts';
-import { IconLock, IconRepeat, type Icon } from '@tabler/icons-react';
+import { IconHistory, IconLock, IconRepeat, type Icon } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
 import { useMemo } from 'react';
 import { queueColumn, ThreadLink } from '../../features/addresses/links.js';
@@ -51,7 +51,7 @@ const Mark = ({ icon: MarkIcon, label, title, count }: MarkProps) => (
 
 /** Whose task it is, and which step. A phone has no column of ids, so the id there names a task without a thread. */
 const TaskCell = ({
-  task: { id, threadId, queue, type, holds, restartedFrom },
+  task: { id, threadId, queue, type, holds, restartedFrom, supersededBy },
 }: {
   readonly task: DeadTask;
 }) => (
@@ -75,6 +75,13 @@ const TaskCell = ({
           count={holds.waiting}
           label={`Holds thread, ${formatCount(holds.waiting)} waiting.`}
           title={`It holds thread ${holds.threadId}, in which ${describeWaiting(holds.waiting)}.`}
+        />
+      )}
+      {supersededBy !== undefined && (
+        <Mark
+          icon={IconHistory}
+          label="Superseded."
+          title={`The newer task ${supersededBy} supersedes it.`}
         />
       )}
       {restartedFrom !== undefined && (

@@ -256,8 +256,8 @@ export const addEnqueue = (program: Command): void => {
         .conflicts(['batch', 'keepGoing']),
     )
     .option('--join-name <name>', 'with --join: the name of the join')
-    .option('--wait-for-dead', 'with --join: a dead task keeps the join open (the default)')
-    .option('--no-wait-for-dead', 'with --join: a dead task counts as ended')
+    .option('--wait-for-dead', 'with --join: each task must complete (the default)')
+    .option('--no-wait-for-dead', 'with --join: a dead or cancelled task counts as ended')
     .option('--batch <number>', 'the max number of tasks per request', wholeNumberArgument, limits.batchItems)
     .option('--skip <number>', 'skip this many lines at the start of the input', wholeNumberArgument, 0)
     .option('--keep-going', 'report invalid lines and enqueue the others')
