@@ -73,6 +73,34 @@ def test_a_restart_changes_nothing_and_a_deploy_only_what_it_names(client, rest,
     )
 
 
+def test_a_schedule_changes_its_window_and_still_runs_beyond_it(client, rest, queue):
+    late = Schedule(
+        queue,
+        NewTask(0),
+        queue=queue,
+        cron="@yearly",
+        catch_up="latest",
+        catch_up_beyond_window=True,
+    )
+
+    def stored():
+        schedule = rest.get(f"/schedules/{queue}").json()
+        return schedule["catchUpWindowMs"], schedule["catchUpBeyondWindow"]
+
+    client.put_schedule(late)
+    client.declare(Declarations(schedules=[replace(late, catch_up_window=7_200)]))
+    assert stored() == (7_200_000, True)
+    client.put_schedule(replace(late, catch_up_window=10_800))
+    assert stored() == (10_800_000, True)
+
+
+def test_a_changed_retention_that_is_sent_back_is_refused(client, rest, queue):
+    retention = rest.get(f"/queues/{queue}").json()["retention"]
+    client.declare(Declarations(queues={queue: {"retention": retention}}))
+    with pytest.raises(SpoolError, match="keepDead"):
+        client.declare(Declarations(queues={queue: {"retention": retention | {"deadMs": 60_000}}}))
+
+
 def test_a_worker_declares_at_its_start_and_its_handler_knows_the_schedule(access):
     name = uuid4().hex
     schedule = Schedule(name, NewTask(0), queue=name, cron="@yearly")

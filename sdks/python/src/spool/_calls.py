@@ -87,7 +87,25 @@ async def restart_dead_task(producer: Producer, task_id: str) -> str:
 async def put_schedule(producer: Producer, schedule: Schedule) -> None:
     body = encode_schedule(schedule, producer.codec)
     path = f"schedules/{_checks.schedule(schedule.name)}"
-    await producer.repeat(Call(path, body, lambda r: r.get("name", str), "PUT"))
+    await write_schedule(producer, Call(path, body, lambda r: r.get("name", str), "PUT"), body)
+
+
+async def write_schedule(
+    producer: Producer, call: Call[object], settings: Mapping[str, object]
+) -> None:
+    """Spool refuses a changed window beside `catchUpBeyondWindow`, which may be from a response.
+
+    A `Schedule` means both, and says so with a patch that has only the two.
+    """
+    try:
+        await producer.repeat(call)
+    except SpoolError as failure:
+        pair = {name: settings.get(name) for name in ("catchUpWindowMs", "catchUpBeyondWindow")}
+        is_refused = failure.code == "validation_failed" and "/catchUpBeyondWindow" in str(failure)
+        if not is_refused or not all(pair.values()):
+            raise
+        await producer.repeat(Call(call.path, pair, lambda _: None, "PATCH"))
+        await producer.repeat(call)
 
 
 async def delete_schedule(producer: Producer, name: str) -> bool:

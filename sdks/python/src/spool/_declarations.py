@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from graphlib import CycleError, TopologicalSorter
 
 from . import _checks
+from ._calls import write_schedule
 from ._codec import JsonCodec
 from ._endpoint import Call
 from ._errors import SpoolError
@@ -76,10 +77,18 @@ async def _ensure(producer: Producer, kind: str, name: str, whole: object, patch
         stored = await producer.repeat(Call(path, None, lambda r: r.members, "GET"))
         changes = [] if is_new else list(_differences(_plain(patch), _plain(stored)))
         if changes and not await _only_hidden(producer, path, whole, changes):
-            await producer.repeat(Call(path, patch, lambda _: None, "PATCH"))
+            await _patch(producer, path, patch)
     except SpoolError as failure:
         message = f"Cannot declare the {kind} {name}. {failure}"
         raise SpoolError(failure.code, message, status=failure.status) from failure.__cause__
+
+
+async def _patch(producer: Producer, path: str, patch: object) -> None:
+    """Unlike a `Schedule`, the dict of a queue may be a response that is sent back."""
+    call: Call[object] = Call(path, patch, lambda _: None, "PATCH")
+    await (
+        write_schedule(producer, call, patch) if isinstance(patch, dict) else producer.repeat(call)
+    )
 
 
 async def _create(producer: Producer, path: str, whole: object) -> bool:

@@ -50,7 +50,7 @@ final class Declarer {
       if (createOrRead(path, settings)
           .filter(current -> differs(path, settings, current))
           .isPresent()) {
-        send(transport.request("PATCH", path, settings));
+        new MeantSettings(transport, retries).write("PATCH", path, settings);
         Log.info("The " + kind + " " + name + " is changed to its declared settings.");
       }
     } catch (SpoolException e) {

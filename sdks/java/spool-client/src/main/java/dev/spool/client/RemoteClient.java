@@ -38,7 +38,13 @@ final class RemoteClient extends SpoolClient {
 
   @Override
   public void putQueue(String queue, Map<String, ?> settings) {
-    var request = transport.request("PUT", "queues/" + Checks.queue(queue), settings);
+    String path = "queues/" + Checks.queue(queue);
+    // Any other map may be a response that is sent back.
+    if (settings instanceof QueueSettings && !settings.isEmpty()) {
+      new MeantSettings(transport, retries).write("PUT", path, settings);
+      return;
+    }
+    var request = transport.request("PUT", path, settings);
     if (settings.isEmpty()) {
       request.header("If-None-Match", "*");
     }
@@ -58,10 +64,11 @@ final class RemoteClient extends SpoolClient {
 
   @Override
   public void putSchedule(String name, ScheduleSettings settings) {
-    retries.send(
-        transport.request(
-            "PUT", "schedules/" + Checks.name("schedule", name), settings.encode(name, codec())),
-        response -> response.string("name"));
+    new MeantSettings(transport, retries)
+        .write(
+            "PUT",
+            "schedules/" + Checks.name("schedule", name),
+            settings.encode(name, codec()).members());
   }
 
   @Override

@@ -102,6 +102,49 @@ class DeclarationsIT extends WithSpool {
   }
 
   @Test
+  void changesATimeBesideTheSettingThatLiftsIt() {
+    var kept = new QueueSettings().withRetentionCompleted(LONG).withRetentionKeepDead(true);
+    var late =
+        ScheduleSettings.of(queue, NewTask.of(1))
+            .withCron("0 0 1 1 *", ZoneOffset.UTC)
+            .withCatchUp(ScheduleSettings.CatchUp.LATEST)
+            .withCatchUpBeyondWindow(true);
+    spool.putSchedule(name, late);
+    spool.declare(
+        new Declarations()
+            .withQueue(queue, kept.withRetentionDead(Duration.ofHours(2)))
+            .withSchedule(name, late.withCatchUpWindow(Duration.ofHours(2))));
+    expectLiftedTimes(7_200_000);
+    spool.putQueue(queue, kept.withRetentionDead(Duration.ofHours(3)));
+    spool.putSchedule(name, late.withCatchUpWindow(Duration.ofHours(3)));
+    expectLiftedTimes(10_800_000);
+  }
+
+  private void expectLiftedTimes(long millis) {
+    assertThat(call(rest.get("queues/" + queue)).toString().replace("\"", ""))
+        .contains("deadMs:" + millis, "keepDead:true");
+    assertThat(call(rest.get("schedules/" + name)).toString().replace("\"", ""))
+        .contains("catchUpWindowMs:" + millis, "catchUpBeyondWindow:true");
+  }
+
+  @Test
+  void refusesAChangeThatWouldBeLost() {
+    Json retention = call(rest.get("queues/" + queue)).get("retention", Json.class);
+    assertThatThrownBy(() ->
+            spool.putQueue(queue, Map.of("retention", retention.put("deadMs", 60_000).members())))
+        .hasMessageContaining("keepDead");
+    assertThatThrownBy(
+            () -> spool.putQueue(queue, Map.of("limits", Map.of("maxInProgress", Double.NaN))))
+        .hasMessageContaining("maxInProgress");
+    assertThatThrownBy(() ->
+            spool.declare(
+                new Declarations()
+                    .withQueue(
+                        queue, new QueueSettings().withBackoffFactor(Double.POSITIVE_INFINITY))))
+        .hasMessageContaining("factor");
+  }
+
+  @Test
   void namesAWrongSetting() {
     for (String target : List.of(queue, name)) {
       assertThatThrownBy(() ->
