@@ -188,3 +188,13 @@ def test_accepts_settings_that_have_no_effect_in_it():
     fake.declare(declarations)
     fake.put_queue("q", settings)
     assert fake.enqueue_and_wait("q", NewTask(1), int, timeout=1) == 3
+
+
+def test_a_follow_up_in_the_same_queue_has_the_limit_key_of_its_origin():
+    def split(task):
+        task.follow_up(NewTask(1))
+        task.follow_up(NewTask(2, limit_key="bob"))
+        task.follow_up(NewTask(3), queue="other")
+
+    run = FakeClient().run(split, NewTask(0, limit_key="ann"))
+    assert [task.limit_key for task in run.follow_ups()] == ["ann", "bob", None]

@@ -72,12 +72,15 @@ def test_no_new_join_or_schedule_is_left_to_enqueue_tasks(client, queue):
     assert client.request("GET", "/v1/tasks", query={"queue": queue})["items"] == []
 
 
-@pytest.mark.parametrize(("mode", "expected"), [("discard", [0, 1]), ("retain", [0])])
-def test_drains_a_join_unless_it_waits_for_a_dead_task(client, queue, mode, expected):
+@pytest.mark.parametrize(
+    ("mode", "waits", "expected"),
+    [("discard", False, [0, 1]), ("discard", True, [0]), ("retain", True, [0])],
+)
+def test_drains_a_join_unless_it_is_blocked(client, queue, mode, waits, expected):
     client.put_queue(queue, {"maxAttempts": 1, "deadLetter": {"mode": mode}})
     worker, seen = Worker(queue), []
     worker.default_handler(lambda task: seen.append(task.payload) or 1 // task.payload)
     with RealSpool(client, worker) as spool:
-        client.enqueue_join(queue, [NewTask(0)], NewTask(1), wait_for_dead=True)
+        client.enqueue_join(queue, [NewTask(0)], NewTask(1), wait_for_dead=waits)
         spool.drain()
     assert seen == expected

@@ -87,9 +87,11 @@ class Client(BaseClient):
         name: str | None = None,
         wait_for_dead: bool = True,
     ) -> EnqueuedJoin:
-        """Enqueues 1 to 1,000 tasks, with a final task that follows when they have all ended.
+        """Enqueues 1 to 1,000 tasks, with a final task that follows when they have completed.
 
-        The final task also waits while a task of the join is dead, unless `wait_for_dead` is off.
+        A task that was deleted while it was dead counts too. After any other end, the join is
+        blocked until an operator acts. With `wait_for_dead` off, the final task follows however the
+        tasks ended.
         """
         return run_blocking(
             self._producer.enqueue_join(queue, tasks, final, final_queue, name, wait_for_dead)

@@ -64,7 +64,7 @@ class TaskSummary(TaskFields):
 
     @property
     def superseded_by(self) -> str | None:
-        """The id of the newer task with the same dedup key, for which Spool cancelled this one."""
+        """The id of the newer task with the same dedup key, which has taken this one's place."""
         return self._fields.find("supersededBy", str)
 
 

@@ -121,7 +121,10 @@ class Task(TaskView[P_co]):
         self._attempt.log(str(message), _checks.choice("level", level, get_args(_Level)))
 
     def follow_up(self, task: NewTask, *, queue: str | None = None) -> None:
-        """Adds a task that Spool enqueues in one transaction with the completion of this task."""
+        """Adds a task that Spool enqueues in one transaction with the completion of this task.
+
+        In the same queue, it has the limit key of this task unless it names another.
+        """
         encoded = encode_task(task, self._codec)
         if encoded.pop("dedupMode", "keep") != "keep":
             raise ValueError("A follow-up cannot replace or debounce a task.")

@@ -123,6 +123,14 @@ class Memory:
             task.members["expiresAt"] = (task.time("scheduledAt") + ttl).isoformat()
         return task
 
+    def as_follow_up(self, origin: Fields, given: object) -> Fields:
+        """In the queue of its origin, a follow-up inherits the limit key."""
+        queue = origin.get("queue", str)
+        task = self.as_dequeued(queue, given)
+        if task.get("queue", str) == queue and "limitKey" in origin:
+            task.members.setdefault("limitKey", origin.get("limitKey", str))
+        return task
+
     def _find(self, query: dict[str, str]) -> list[dict[str, object]]:
         states = query["state"].split(",") if "state" in query else _STATES
         for state in states:

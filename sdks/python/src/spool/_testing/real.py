@@ -83,7 +83,7 @@ class RealSpool:
 
         It waits for retries, but not for a task that is first due after the timeout.
 
-        The work includes follow-ups and joins.
+        The work includes follow-ups, and the final tasks of joins that are not blocked.
 
         Raises:
             TimeoutError: Its message lists the tasks that are left.
@@ -131,11 +131,11 @@ class RealSpool:
         return left
 
     def _has_ended(self, join: Fields) -> bool:
-        if join.child("counts").get("live", int):
+        if join.child("counts").get("live", int) or "blocked" in join:
             return False
         if not join.find("waitForDead", bool):
             return True
-        # The count of dead tasks includes discarded and forwarded tasks, for which no join waits.
+        # A server of 0.13.0 does not say "blocked", but explains that a join waits for dead tasks.
         explained = self.client.request("GET", f"/v1/joins/{join.get('id', str)}/explain")
         return not Fields(explained).children("causes")
 

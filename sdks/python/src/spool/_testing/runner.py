@@ -158,12 +158,11 @@ class Runner:
         gave_up = attempt.cancellation.reason and isinstance(ending.raised, asyncio.CancelledError)
         if ending.raised is not None and not gave_up:
             raise ending.raised
-        queue = entry.task.get("queue", str)
         follow_ups = Fields(ending.item).find("followUps", list) or []
         return Run(
             attempt,
             ending,
-            [self._memory.as_dequeued(queue, one) for one in follow_ups],
+            [self._memory.as_follow_up(entry.task, one) for one in follow_ups],
             self._codec,
         )
 

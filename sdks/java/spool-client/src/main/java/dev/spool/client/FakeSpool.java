@@ -315,10 +315,7 @@ public final class FakeSpool extends SpoolClient {
       followUps =
           ending.item().has("followUps")
               ? ending.item().list("followUps", Json.class).stream()
-                  .map(next ->
-                      tasks
-                          .create(next.string("queue"), next)
-                          .put("followsFrom", attempt.task.string("id")))
+                  .map(next -> tasks.createFollowUp(attempt.task, next))
                   .toList()
               : List.of();
     }

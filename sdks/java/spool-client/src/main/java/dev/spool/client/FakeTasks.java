@@ -53,6 +53,14 @@ final class FakeTasks implements MemoryOutbox {
         .put("scheduledAt", due.toString());
   }
 
+  /** In the queue of its origin, a follow-up inherits the limit key. */
+  Json createFollowUp(Json origin, Json given) {
+    Json task = create(origin.string("queue"), given).put("followsFrom", origin.string("id"));
+    return task.has("limitKey") || !task.string("queue").equals(origin.string("queue"))
+        ? task
+        : task.put("limitKey", origin.findString("limitKey").orElse(null));
+  }
+
   synchronized Json add(Json task) {
     tasks.put(task.string("id"), task);
     return task;

@@ -32,7 +32,11 @@ public final class NewJoin {
     return new NewJoin(finalTask, queue, options.copy().put("name", Checks.label("name", name)));
   }
 
-  /** With false, a dead task counts as ended. By default, the final task waits for it. */
+  /**
+   * By default, the final task follows only if each task has completed, or was deleted while it was
+   * dead. Otherwise the join is blocked until an operator acts. With false, it follows however the
+   * tasks ended.
+   */
   public NewJoin withWaitForDead(boolean wait) {
     return new NewJoin(finalTask, queue, options.copy().put("waitForDead", wait));
   }

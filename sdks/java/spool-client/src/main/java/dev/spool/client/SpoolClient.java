@@ -90,7 +90,7 @@ public abstract class SpoolClient {
                         response -> Enqueued.allOf(response, tasks.size())));
   }
 
-  /** Enqueues 1 to 1,000 tasks, with a final task that follows when they have all ended. */
+  /** Enqueues 1 to 1,000 tasks, with a final task that follows when they have all completed. */
   public EnqueuedJoin enqueueJoin(String queue, List<NewTask> tasks, NewJoin join) {
     return observer()
         .around(

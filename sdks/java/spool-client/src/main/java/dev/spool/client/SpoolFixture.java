@@ -34,7 +34,7 @@ public final class SpoolFixture {
 
   /**
    * Waits until the outbox is empty, and no task of these queues is due, running or waiting for a
-   * retry. It also waits for the final task of a join whose tasks have ended. Dead tasks do not
+   * retry. It also waits for the final task of a join, unless that is blocked. Dead tasks do not
    * count, nor do tasks whose first attempt is in the future.
    *
    * <p>A due task in a held thread or a paused queue keeps its queue from draining. To keep the
@@ -114,8 +114,9 @@ public final class SpoolFixture {
   }
 
   private boolean hasEnded(Json join) {
-    // The count of dead tasks includes discarded and forwarded tasks, for which no join waits.
+    // A server of 0.13.0 does not say "blocked", but explains that a join waits for dead tasks.
     return join.get("counts", Json.class).number("live", 0) == 0
+        && !join.has("blocked")
         && (!join.get("waitForDead", Boolean.class)
             || get("/v1/joins/{id}/explain", join.string("id"))
                 .list("causes", Json.class)

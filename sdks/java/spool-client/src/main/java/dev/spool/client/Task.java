@@ -86,7 +86,8 @@ public final class Task<P> extends TaskView<P> {
 
   /**
    * Adds a task that Spool enqueues in one transaction with the completion. The task goes into the
-   * queue of its definition, or else into the same queue.
+   * queue of its definition, or else into the same queue. In the same queue, it has the limit key
+   * of this task unless it names another.
    */
   public void followUp(NewTask task) {
     followUp(task.queueOr(queue()), task);

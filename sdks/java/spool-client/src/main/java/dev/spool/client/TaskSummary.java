@@ -40,7 +40,7 @@ public class TaskSummary extends TaskFields {
     return fields.findString("resultError");
   }
 
-  /** The id of the newer task with the same dedup key, for which Spool has cancelled this one. */
+  /** The id of the newer task with the same dedup key, which has taken this one's place. */
   public Optional<String> supersededBy() {
     return fields.findString("supersededBy");
   }

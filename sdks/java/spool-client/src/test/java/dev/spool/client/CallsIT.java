@@ -20,17 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CallsIT extends WithSpool {
-  record Retention(long deadMs, boolean keepDead) {}
-
-  record QueueWithRetention(Retention retention) {}
-
-  @Test
-  void readsAResponseThatLeavesOutAFalseSetting() {
-    String name = newQueue(new QueueSettings().withRetentionDead(LONG));
-    assertThat(spool.request("GET", "/v1/queues/{queue}", null, QueueWithRetention.class, name))
-        .isEqualTo(new QueueWithRetention(new Retention(LONG.toMillis(), false)));
-  }
-
   final TaskDefinition<Integer> divide = TaskDefinition.of(queue, "divide", Integer.class);
   final SpoolFixture fixture = new SpoolFixture(spool);
 
@@ -232,7 +221,7 @@ class CallsIT extends WithSpool {
   }
 
   @ParameterizedTest
-  @CsvSource({"retain, false, 1", "discard, true, 1", "retain, true, 0"})
+  @CsvSource({"retain, false, 1", "discard, true, 0", "retain, true, 0"})
   void theFixtureWaitsForAFinalTaskUnlessItsJoinIsBlocked(
       String mode, boolean waitForDead, int runs) {
     String steps = newQueue(Map.of("maxAttempts", 1, "deadLetter", Map.of("mode", mode)));
@@ -294,5 +283,16 @@ class CallsIT extends WithSpool {
         .message()
         .containsOnlyOnce("/maxAttempts")
         .containsOnlyOnce("/lookahead");
+  }
+
+  record Retention(long deadMs, boolean keepDead) {}
+
+  record QueueWithRetention(Retention retention) {}
+
+  @Test
+  void readsAResponseThatLeavesOutAFalseSetting() {
+    String name = newQueue(new QueueSettings().withRetentionDead(LONG));
+    assertThat(spool.request("GET", "/v1/queues/{queue}", null, QueueWithRetention.class, name))
+        .isEqualTo(new QueueWithRetention(new Retention(LONG.toMillis(), false)));
   }
 }

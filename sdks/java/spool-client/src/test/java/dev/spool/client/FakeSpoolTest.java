@@ -127,4 +127,19 @@ class FakeSpoolTest {
     spool.run(NewTask.of(1), Long.class, leaked::getAndSet);
     assertThatThrownBy(() -> leaked.get().followUp(NewTask.of(2))).hasMessageContaining("too late");
   }
+
+  @Test
+  void givesAFollowUpInTheSameQueueTheLimitKeyOfItsOrigin() {
+    Handler<Integer> handler =
+        task -> {
+          task.followUp(NewTask.of(1));
+          task.followUp(NewTask.of(2).withLimitKey("bob"));
+          task.followUp("other", NewTask.of(3));
+          return null;
+        };
+    var run = new FakeSpool().run(NewTask.of(0).withLimitKey("ann"), Integer.class, handler);
+    assertThat(run.followUps(Integer.class))
+        .map(task -> task.limitKey().orElse("none"))
+        .containsExactly("ann", "bob", "none");
+  }
 }
