@@ -3,7 +3,7 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
-import { eventually, setUpFolder, sweepOnce, until } from '@spool/test-bed/support/eventually.js';
+import { eventually, setUpFolder } from '@spool/test-bed/support/eventually.js';
 import { codeBlocksOf } from '@spool/test-bed/support/manual.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { buildTimeoutMs } from './java/maven.js';
@@ -88,13 +88,9 @@ describe.each(languages.filter(({ language }) => language in workers))(
       expect(await runFinalTask(queue)).toMatchObject({ state: 'COMPLETED', result: 7_260 });
     });
 
-    it('fails if the retention of some tasks has ended', async () => {
-      const { queue, joinId } = await enqueueJoin(3, { retention: { completedMs: 1 } });
+    it('fails if the queue has not kept some tasks', async () => {
+      const { queue } = await enqueueJoin(3, { retention: { completedMs: 0 } });
       await completeParts(queue, 2);
-      await until('the end of the retention', async () => {
-        await sweepOnce(spool);
-        return (await makeClient().tasks.list({ joinId })).items.length === 1;
-      });
       await makeClient().queues.patch(queue, { retention: { completedMs: 3_600_000 } });
       await completeParts(queue, 1);
 
