@@ -99,10 +99,6 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy, On
     @Inject(DiscoveryService) private readonly discovery: DiscoveryService,
     @Inject(ModuleRef) private readonly moduleRef: ModuleRef,
   ) {
-    if (discovery.getProviders().filter(({ metatype }) => metatype === SpoolWorkers).length > 1)
-      throw new Error(
-        'SpoolModule is imported more than once, which would double every worker. Import SpoolModule.forRoot or forRootAsync only in the root module. It is global, so other modules need only SpoolModule.registerQueue.',
-      );
     // The shutdown is too late to learn of it.
     const { graceMs = 0 } = options;
     if (typeof graceMs !== 'number' || !(graceMs >= 0))
@@ -125,6 +121,10 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy, On
       processors.map(({ type }) => type),
     );
     if (processors.length === 0) return;
+    if (providers.some(({ instance }) => instance instanceof SpoolWorkers && instance.all.length > 0))
+      throw new Error(
+        'SpoolModule is imported more than once, which would double every worker. Import SpoolModule.forRoot or forRootAsync only in the root module. It is global, so other modules need only SpoolModule.registerQueue.',
+      );
     for (const processor of processors) this.#add(processor);
     // Another hook may cause the start, and the handlers must not inherit its AsyncLocalStorage.
     const startAll = AsyncResource.bind(() => (this.#starting ??= this.#startAll()));

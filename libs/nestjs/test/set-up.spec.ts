@@ -219,9 +219,17 @@ describe('The start', () => {
     ['forRootAsync', () => SpoolModule.forRootAsync({ useFactory: () => ({ client }) })],
   ])('fails for a second import: %s', async (_, second) => {
     const feature = { module: FeatureModule, imports: [second()] };
-    await expect(startWith({ imports: [SpoolModule.forRoot({ client }), feature] })).rejects.toThrow(
-      'imported more than once',
-    );
+    const imports = [SpoolModule.forRoot({ client }), feature];
+    await expect(startWith({ imports, providers: [Reporter] })).rejects.toThrow('imported more than once');
+  });
+
+  it.each([
+    ['has no processor', {}, []],
+    ['starts no workers', { workers: false }, [Reporter]],
+  ])('accepts a second import that %s', async (_, options, providers) => {
+    const feature = { module: FeatureModule, imports: [SpoolModule.forRoot({ client, ...options })] };
+    const app = await startWith({ imports: [SpoolModule.forRoot({ client }), feature], providers });
+    expect(app.get(SpoolWorkers, { each: true }).flatMap(({ all }) => all)).toHaveLength(providers.length);
   });
 
   it('accepts the result of one forRoot in two modules', async () => {

@@ -91,8 +91,8 @@ export function admit(
   const older = olderTaskOf(installation, item, { thread, nowMs });
   if (older !== undefined && isReplaceable(installation, older))
     return replace(installation, older, item, nowMs);
-  if (older !== undefined)
-    Object.assign(older, { supersededBy: id, passesPlace: item.dedupMode === 'replace' });
+  const passesPlace = item.dedupMode === 'replace' && (item.scheduledAtMs ?? nowMs) <= nowMs;
+  if (older !== undefined) Object.assign(older, { supersededBy: id, passesPlace });
   const place =
     older !== undefined && isWaiting(installation, older) ? vacate(installation, older, nowMs) : undefined;
   const { scheduledAtMs = timeOfArrival(installation, thread, nowMs) } = { ...item, ...place };

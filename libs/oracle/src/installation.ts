@@ -93,7 +93,7 @@ export interface Task {
   isPinned?: true;
   /** Set once a lease has lapsed that had it and other members (A6). */
   isPossiblyRun?: true;
-  /** The newer task of its dedup key (D2, D5), and whether that came with `replace`. */
+  /** The newer task of its dedup key (D2, D5), and whether that came with `replace` and was due. */
   supersededBy?: number;
   passesPlace?: boolean;
   /** The task that had superseded the dead task of which it is the restart. It counts again if this task dies. */

@@ -85,7 +85,7 @@ const copies = [
   `INSERT INTO task_tags (tag, task_id) SELECT CONCAT('order:', t.id % 5000), t.id FROM tasks t`,
   `INSERT INTO joins (queue_id, state, wait_for_dead, final_queue_id, final_task, final_payload, created_at, closed_at)
    SELECT t.queue_id, IF(t.id % 2, 'open', 'closed'), 1, t.queue_id, '{}', '1', NOW(3), IF(t.id % 2, NULL, NOW(3)) FROM tasks t`,
-  'INSERT INTO join_counts SELECT t.id, 0, 1, 0, 0, 0, 0 FROM tasks t',
+  'INSERT INTO join_counts SELECT t.id, 0, 1, 0, 0, 0, 0, 0 FROM tasks t',
   'INSERT INTO deleted_tasks SELECT t.id, t.queue_id, NOW(3) FROM tasks t',
   'INSERT INTO join_tasks SELECT t.id % 100, t.id FROM tasks t',
   'INSERT INTO expiry_checks SELECT t.id, NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t',

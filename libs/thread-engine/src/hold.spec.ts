@@ -61,14 +61,14 @@ describe('An operation on holds', () => {
 
   it('undoes nothing in a thread that it did not change', () => {
     expect([manual, null].map((present) => undoHold(present, undefined))).toEqual([manual, null]);
-    expect(undoRelease(null, undefined, { nowMs: 200, wasRestarted: false })).toBeNull();
+    expect(undoRelease(null, undefined, { nowMs: 200, isReplaced: false })).toBeNull();
   });
 
   it('brings a released hold back, unless it has expired, its task was restarted or the thread is held', () => {
-    const facts = { nowMs: 200, wasRestarted: false };
+    const facts = { nowMs: 200, isReplaced: false };
     expect(undoRelease(null, manual, facts)).toBe(manual);
     expect(undoRelease(null, manual, { ...facts, nowMs: 500 })).toBeNull();
-    expect(undoRelease(null, ofDeath, { ...facts, wasRestarted: true })).toBeNull();
+    expect(undoRelease(null, ofDeath, { ...facts, isReplaced: true })).toBeNull();
     expect(undoRelease(later, manual, facts)).toBe(later);
   });
 });

@@ -51,10 +51,10 @@ export const undoHold = <Held extends Hold>(present: Held | null, made: Hold | u
 
 /**
  * Undoes a bulk release, and returns the thread's resulting hold (R28). `ended` is the hold that the operation
- * released. It is restored, unless it has expired, its dead task was restarted, or the thread has a new hold.
+ * released. It is restored, unless it has expired, its dead task was restarted or superseded, or the thread has a new hold.
  */
 export const undoRelease = <Held extends Hold>(
   present: Held | null,
   ended: Held | undefined,
-  { nowMs, wasRestarted }: { readonly nowMs: number; readonly wasRestarted: boolean },
-): Held | null => present ?? (ended === undefined || hasExpired(ended, nowMs) || wasRestarted ? null : ended);
+  { nowMs, isReplaced }: { readonly nowMs: number; readonly isReplaced: boolean },
+): Held | null => present ?? (ended === undefined || hasExpired(ended, nowMs) || isReplaced ? null : ended);

@@ -36,6 +36,20 @@ export const decideSuperseding = (older: OlderTask): Superseding => {
   return state === 'waiting' ? 'cancel' : 'mark';
 };
 
+/** What an enqueue says about a task's mode and time. */
+interface Timing {
+  readonly dedupMode?: string | undefined;
+  readonly scheduledAt?: number | undefined;
+  readonly delayMs?: number | undefined;
+}
+
+/**
+ * Whether a new task takes the place of the task that is cancelled for it, in a thread with strict order. A task for a
+ * later time does not, because it would run early, or stop its thread until that time.
+ */
+export const takesPlace = ({ dedupMode, scheduledAt, delayMs = 0 }: Timing, nowMs: number): boolean =>
+  dedupMode === 'replace' && (scheduledAt ?? nowMs + delayMs) <= nowMs;
+
 /**
  * Returns the times at which newer tasks take the places of these cancelled members of one thread, in their order. A
  * newer task has a larger id, and so would lose a tie. For each place in turn, the caller therefore moves the members

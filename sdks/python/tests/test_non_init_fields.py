@@ -129,6 +129,15 @@ def test_a_stored_value_must_fit(name):
         codec.decode(f'{{"cents":5,"{name}":"soon"}}', Payment)
 
 
+def test_a_default_of_none_fits_every_annotation():
+    @dataclass
+    class Unbooked:
+        number: int = field(init=False, default=None)
+
+    assert codec.decode('{"number":null}', Unbooked).number is None
+    assert codec.decode('{"number":7}', Unbooked).number == 7
+
+
 @dataclass
 class Connected:
     scale: InitVar[int]

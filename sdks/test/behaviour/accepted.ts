@@ -15,7 +15,7 @@ export const accepted: Record<string, readonly Entry[]> = {
   'payloads in java': [
     {
       changelog: 'A task dies if its JSON lacks a primitive component of a record',
-      outcomes: { 'missing-field': 'stores {}, DEAD INVALID_PAYLOAD' },
+      outcomes: { 'missing-field': 'stores {}, DEAD INVALID_PAYLOAD, warns' },
     },
   ],
 };

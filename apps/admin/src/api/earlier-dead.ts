@@ -31,7 +31,10 @@ export const threadScopes = () => {
   };
 };
 
-/** Adds all dead tasks of some threads to the ids. A queue with its own scope can have another thread of the same id. */
+/**
+ * Adds the dead tasks of some threads to the ids, as a restart by filter would select them (D5). A queue with its own
+ * scope can have another thread of the same id.
+ */
 export const withWholeThreads = async (
   ids: readonly string[],
   { sample }: EarlierDead,
@@ -40,6 +43,7 @@ export const withWholeThreads = async (
   const all = new Set(ids);
   for (const { threadId, queue } of sample)
     for await (const task of client.deadTasks.list({ threadId, limit: limits.listItems })) {
+      if (task.supersededBy !== undefined && task.holds === undefined) continue;
       if ((await scopeOf(task.queue)) === (await scopeOf(queue))) all.add(task.id);
       if (all.size > limits.batchItems)
         throw new Error(

@@ -8,6 +8,7 @@ import { hideInJson, hideInText, isJson } from './hide-secrets.js';
  * accident and garble the text. The minimum is higher for results, where a false match would corrupt data.
  */
 const minLength = { error: 4, result: 8 } as const;
+type Use = keyof typeof minLength;
 /** A long secret is matched in parts, which keeps each pattern small. */
 const partLength = 200;
 
@@ -19,7 +20,7 @@ const basicCredentialsOf = (value: string): string[] => {
   return colon < 0 ? [] : [text, text.slice(0, colon), text.slice(colon + 1)];
 };
 
-/** Collects the strings to hide in a response: the credentials, path tokens and query of the URL, and header values. */
+/** Collects the strings to hide in a response: the credentials and query of the URL, and header values. */
 export const secretsOf = (url: URL, headers: Readonly<Record<string, string>>): string[] => {
   const [user, password] = [unescape(url.username), unescape(url.password)];
   const credentials = user + password === '' ? [] : [`${user}:${password}`, user, password];
@@ -30,7 +31,6 @@ export const secretsOf = (url: URL, headers: Readonly<Record<string, string>>): 
     ...credentials,
     ...credentials.slice(0, 1).map((text) => Buffer.from(text).toString('base64')),
     ...[query, ...pairs, ...pairs.map((pair) => pair.replace(/^.*?=/, ''))].map((text) => unescape(text)),
-    ...tokensOfPath(url.pathname).map((token) => unescape(token)),
     ...values,
     ...values.flatMap(basicCredentialsOf),
     // The token of `Bearer token`, and the values of cookies.
@@ -39,6 +39,10 @@ export const secretsOf = (url: URL, headers: Readonly<Record<string, string>>): 
     ),
   ];
 };
+
+/** The strings to hide only in an error. Such a token may be the id of a record, which a result must keep. */
+export const pathSecretsOf = (url: URL): string[] =>
+  tokensOfPath(url.pathname).map((token) => unescape(token));
 
 /**
  * Builds a regular expression that matches a character, either plain or escaped as in URLs, HTML and JSON. The text to
@@ -70,25 +74,26 @@ const partsOf = (secret: string): string[] => {
   );
 };
 
-export class EchoedSecrets {
-  /** Sorted with the longest secret first, because one secret can contain another. */
-  private readonly patterns: readonly { readonly length: number; readonly pattern: RegExp }[];
+/** Returns the longest secret first, because one secret can contain another. */
+const patternsOf = (secrets: readonly string[], use: Use): RegExp[] =>
+  [...new Set(secrets.flatMap(partsOf))]
+    .filter(({ length }) => length >= minLength[use])
+    .sort((left, right) => right.length - left.length)
+    .map((part) => new RegExp(Array.from(part, patternOf).join(''), 'gi'));
 
-  constructor(secrets: readonly string[]) {
-    this.patterns = [...new Set(secrets.flatMap(partsOf))]
-      .filter(({ length }) => length >= minLength.error)
-      .sort((left, right) => right.length - left.length)
-      .map((part) => ({
-        length: part.length,
-        pattern: new RegExp(Array.from(part, patternOf).join(''), 'gi'),
-      }));
+export class EchoedSecrets {
+  private readonly patterns: Readonly<Record<Use, readonly RegExp[]>>;
+
+  constructor(secrets: readonly string[], onlyInErrors: readonly string[] = []) {
+    this.patterns = {
+      error: patternsOf([...secrets, ...onlyInErrors], 'error'),
+      result: patternsOf(secrets, 'result'),
+    };
   }
 
-  removeFrom(body: Buffer, use: keyof typeof minLength): Buffer {
-    if (this.patterns.length === 0 || body.length === 0) return body;
-    const patterns = this.patterns.flatMap(({ length, pattern }) =>
-      length >= minLength[use] ? pattern : [],
-    );
+  removeFrom(body: Buffer, use: Use): Buffer {
+    const patterns = this.patterns[use];
+    if (patterns.length === 0 || body.length === 0) return body;
     const text = body.toString('latin1');
     const hide = use === 'result' && isJson(text) ? hideInJson : hideInText;
     return Buffer.from(hide(text, patterns), 'latin1');

@@ -5,7 +5,7 @@ import { messageOf } from '../shared/error-message.js';
 import { type AddressGuard, hostOf, portOf } from './address-guard.js';
 import { answerTo, type PostResult } from './answer.js';
 import { type ConnectOptions, Connections, type Lent } from './connections.js';
-import { EchoedSecrets, secretsOf } from './echoed-secrets.js';
+import { EchoedSecrets, pathSecretsOf, secretsOf } from './echoed-secrets.js';
 import { proxyHeadersOf } from './proxy.js';
 
 export interface Post {
@@ -44,7 +44,10 @@ export class Endpoint {
     this.path = `${isForwarded ? origin : ''}${pathname}${search}`;
     this.headers = { 'user-agent': 'Spool', ...headers, ...(isForwarded && proxyHeadersOf(proxy)) };
     const ofProxy = isForwarded ? secretsOf(proxy, {}) : [];
-    this.echoes = new EchoedSecrets([...secretsOf(this.url, headers), ...ofProxy, ...others]);
+    this.echoes = new EchoedSecrets(
+      [...secretsOf(this.url, headers), ...ofProxy, ...others],
+      pathSecretsOf(this.url),
+    );
   }
 
   /** Why the URL is refused; null if it is not. */

@@ -1,6 +1,7 @@
 import { isLive, limits, withComparableNumbers, type NewTask } from '@spool/contracts';
 import {
   debouncedAtMs,
+  takesPlace,
   decideSuperseding,
   deduplicate,
   type DeduplicatedTask,
@@ -120,7 +121,7 @@ export const supersede = (store: Store, { id, queue, fields }: TaskRecord): void
   const { older, decision } = supersedingOf(store, queue, fields) ?? {};
   if (older === undefined || decision === 'leave') return;
   older.supersededBy = id;
-  older.passesPlace = fields.dedupMode === 'replace';
+  older.passesPlace = takesPlace(fields, store.nowMs);
   if (decision === 'cancel') cancelSuperseded(store, older);
 };
 

@@ -142,7 +142,7 @@ export interface TaskRecord {
   replacements?: number;
   /** The newer task of the same dedup key. Once it is set, a failure or a release cancels this task. */
   supersededBy?: string | undefined;
-  /** Whether that newer task came with `replace`. */
+  /** Whether that newer task takes this task's place in a thread with strict order. */
   passesPlace?: boolean;
   /** The task that had superseded the dead task of which this is the restart. It counts again once this task ends. */
   outdatedBy?: string | undefined;

@@ -51,7 +51,11 @@ def _reader(field: Schema) -> Schema:
     if default["type"] != "default":
         default = {"type": "default", "schema": default, "default": dataclasses.MISSING}
     keep = partial(_keep, str(field["name"]), default)
-    keeping = _calling("function-after", keep, child(default, "schema"))
+    stored = child(default, "schema")
+    if default.get("default", dataclasses.MISSING) is None:
+        # A field that is filled later often has this default, although its annotation lacks None.
+        stored = {"type": "nullable", "schema": stored}
+    keeping = _calling("function-after", keep, stored)
     return field | {
         "init": True,
         "schema": default | {"schema": keeping, "validate_default": False},

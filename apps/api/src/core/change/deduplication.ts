@@ -76,8 +76,7 @@ const applyDedupKeys = async (
     const key = keyOf(task);
     const older = isReplacing(first) ? (open.get(key) ?? kept.get(key)) : undefined;
     if (older === undefined) return [];
-    const passesPlace = first.dedupMode === 'replace';
-    return { id: older.taskId, digest: older.digest, task, isWindowOpen: open.has(key), passesPlace };
+    return { id: older.taskId, digest: older.digest, task, first, isWindowOpen: open.has(key) };
   });
   const merged = arrivals.map(({ task }) => task);
   if (candidates.length === 0) return { sources, fresh: merged, ...noReplacements };

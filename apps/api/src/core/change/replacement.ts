@@ -1,6 +1,6 @@
 /** Applies the dedup modes `replace` and `debounce` to the older tasks that have the same dedup keys. */
 import { derivedIdempotencyKey, type NewTask } from '@spool/contracts';
-import { debouncedAtMs, decideSuperseding, expiryOf, type OlderTask } from '@spool/thread-engine';
+import { debouncedAtMs, decideSuperseding, expiryOf, type OlderTask, takesPlace } from '@spool/thread-engine';
 import { TransactionConflict } from '../../database/database-error.js';
 import { idsOf } from '../../shared/collections.js';
 import { lockDead } from '../../store/dead-tasks/dead-tasks.js';
@@ -34,8 +34,8 @@ export interface Candidate {
   /** The digest of the older task's content, if it is known. */
   readonly digest: string | null;
   readonly isWindowOpen: boolean;
-  /** Whether the key's first replacing task in the request has the mode `replace`. */
-  readonly passesPlace: boolean;
+  /** The task as it was sent, before later tasks of its request replaced it. */
+  readonly first: NewTask;
 }
 
 /** An older task that could not be replaced, and that the new `task` supersedes (D2, D5). */
@@ -113,11 +113,12 @@ export const replaceOlder = async (
   const superseded: Superseded[] = [];
   if (locked === null) return { replaced, superseded };
   for (const candidate of candidates) {
-    const { task, isWindowOpen, passesPlace } = candidate;
+    const { task, first, isWindowOpen } = candidate;
     const older = found.get(candidate.id);
     if (older === undefined) continue;
     const { id, queueId, table } = older;
     const live = locked.tasks.get(id);
+    const passesPlace = takesPlace(first, locked.nowMs);
     const decision = decideSuperseding({
       state: stateOf(locked, live),
       mayHaveRun: live === undefined || live.attempt > 0 || live.isPossiblyRun,

@@ -483,7 +483,7 @@ const release: Action = {
     const { sql } = step.transaction;
     // The undo restores holds from copies saved in the operation's rows. A concurrent erasure of a dead task may clear
     // such a copy, so lock the dead tasks first and then read the rows again.
-    await lockDead(
+    const dead = await lockDead(
       sql,
       taskIdsOf(seen).filter((id) => id !== noTaskId),
     );
@@ -497,7 +497,8 @@ const release: Action = {
     const decided = await decideHolds(step, done, (present, { previous, taskId }, nowMs) =>
       undoRelease(present, previous?.hold, {
         nowMs,
-        wasRestarted: finished.get(taskId)?.state === 'RESTARTED',
+        isReplaced:
+          finished.get(taskId)?.state === 'RESTARTED' || (dead.get(taskId)?.supersededBy ?? null) !== null,
       }),
     );
     return storeUndone(sql, changedOf(decided));

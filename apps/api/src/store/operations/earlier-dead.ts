@@ -16,10 +16,19 @@ const threadsInSample = 10;
 const joinDead =
   'STRAIGHT_JOIN dead_tasks t FORCE INDEX (dead_tasks_by_thread) ON t.thread_key = k.thread_key';
 
-/** The dead tasks that can be overtaken. A superseded task is meant to stay dead, unless the request names tasks. */
-const inCoveredQueues = ({ coveredQueueIds, isByFilter }: OperationSelection) => {
-  const search = deadTaskSearch({ queueIds: coveredQueueIds, threadKeys: null, before: null });
-  return isByFilter === true ? { ...search, condition: `${search.condition} AND NOT ${isOutdated}` } : search;
+/** The dead tasks that can be overtaken. A superseded task is meant to stay dead, unless the request names it. */
+const inCoveredQueues = ({ coveredQueueIds, ids = [] }: OperationSelection) => {
+  const { condition, parameters } = deadTaskSearch({
+    queueIds: coveredQueueIds,
+    threadKeys: null,
+    before: null,
+  });
+  return ids.length === 0
+    ? { condition: `${condition} AND NOT ${isOutdated}`, parameters }
+    : {
+        condition: `${condition} AND (NOT ${isOutdated} OR t.id IN (?))`,
+        parameters: [...parameters, ids.map(BigInt)],
+      };
 };
 
 const readThreadKeys = async (sql: Sql, [select, values]: Prepared): Promise<string[]> => {

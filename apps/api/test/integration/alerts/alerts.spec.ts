@@ -180,7 +180,7 @@ describe('A webhook', () => {
   });
 
   it('hears of a silenced problem when the silence has ended', async () => {
-    const { queue, deliveries } = await watch();
+    const { queue, deliveries, summaries } = await watch();
     await client().alerts.createSilence({ queue, kind: 'dead-tasks', durationMs: 3_600_000 });
     await makeDead(here, queue, repeat(1));
     await runOnThree();
@@ -189,7 +189,13 @@ describe('A webhook', () => {
     await runOnThree();
     await byHand(spool, 'UPDATE alert_silences SET ends_at = NOW(3)');
     await runOnThree();
-    expect([deliveries.length, await client().alerts.listSilences()]).toEqual([1, { items: [] }]);
+    // No task has died since, so a later run ends the alert.
+    await runOnThree();
+    expect(summaries()).toEqual([
+      `To review: Tasks are dying in ${queue}`,
+      `Over: Tasks are dying in ${queue}`,
+    ]);
+    expect(await client().alerts.listSilences()).toEqual({ items: [] });
   });
 });
 

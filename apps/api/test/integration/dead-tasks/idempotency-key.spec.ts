@@ -51,12 +51,16 @@ describe("R9: A task's idempotency key", () => {
     expect((await here.takeOne(last)).idempotencyKey).not.toBe(idempotencyKey);
   });
 
-  it('survives a replacement by deduplication', async () => {
+  it.each([
+    ['survives a replacement with the same payload', 1, true],
+    ['changes with a replaced payload', 2, false],
+  ])('%s', async (_, payload, isKept) => {
     const queue = await here.makeQueue();
     const replacing = { dedupKey: 'order', dedupMode: 'replace' } as const;
     const { idempotencyKey } = await here.enqueue(queue, { payload: 1, ...replacing });
-    await here.call('POST', `/v1/queues/${queue}/tasks`, { payload: 2, ...replacing });
-    expect(await here.takeOne(queue)).toMatchObject({ payload: 2, idempotencyKey });
+    await here.call('POST', `/v1/queues/${queue}/tasks`, { payload, ...replacing });
+    const task = await here.takeOne(queue);
+    expect([task.payload, task.idempotencyKey === idempotencyKey]).toEqual([payload, isKept]);
   });
 
   it.each([

@@ -134,6 +134,25 @@ describe('A dead task that a newer task supersedes (D5)', () => {
     expect(await drain()).toEqual([2]);
   });
 
+  it('gets no hold back from the undo of a skip', async () => {
+    const { queue, edit, die, drain, run } = await makeRecord({ onDeath: 'hold' });
+    await die();
+    await edit(2);
+    const skip = await run('skip');
+    expect(await drain()).toEqual([2]);
+    expect(await operations.undo(skip.id)).toMatchObject({ undone: 0 });
+    expect(await operations.run({ action: 'restart', filter: { queue } })).toMatchObject({ superseded: 1 });
+  });
+
+  it('is not said to be overtaken by the restart of another task', async () => {
+    const { first, edit, die } = await makeRecord();
+    await die();
+    await edit(2);
+    const second = await die();
+    for (const ids of [[second.id], [first.id]])
+      expect((await operations.preview({ action: 'restart', filter: { ids } })).earlierDead).toBeUndefined();
+  });
+
   it('never runs last when its restart races with the newer task', async () => {
     for (let round = 0; round < 8; round++) {
       const { queue, edit, die, drain } = await makeRecord({}, round % 2 === 0 ? {} : { threadId: null });
@@ -207,4 +226,15 @@ describe('A cancelled task that a newer task supersedes (D5)', () => {
     expect(await run('restore')).toMatchObject({ total: 0, superseded: 1 });
     expect(await drain()).toEqual([2]);
   });
+});
+
+it.each(['waits', 'runs'])('D2: a delayed task does not take the place of a task that %s', async (state) => {
+  const { queue, drain } = await makeRecord({ retryOrder: 'block' });
+  const running = await here.takeOne(queue);
+  await here.enqueue(queue, { payload: 'other', threadId: queue });
+  if (state === 'waits') await here.fail([running]);
+  const delayed = { payload: 2, threadId: queue, dedupKey: 'record', dedupMode: 'replace', delayMs: hourMs };
+  await here.enqueue(queue, delayed);
+  if (state === 'runs') await here.fail([running]);
+  expect(await drain()).toEqual(['other']);
 });

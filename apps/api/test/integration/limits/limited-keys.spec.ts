@@ -11,9 +11,13 @@ const operations = new OperationCalls(spool.call);
 
 afterEach(() => expectConsistent(spool));
 
-const openJoin = async (queue: string, task: object) =>
-  (await spool.call('POST', `/v1/queues/${queue}/tasks/batch`, { tasks: [{ payload: 1 }], join: { task } }))
-    .body.join;
+const openJoin = async (queue: string, task: object, rules = {}) =>
+  (
+    await spool.call('POST', `/v1/queues/${queue}/tasks/batch`, {
+      tasks: [{ payload: 1 }],
+      join: { task, ...rules },
+    })
+  ).body.join;
 
 describe('A key with limited queues', () => {
   const setUp = async () => {
@@ -56,7 +60,7 @@ describe('A key with limited queues', () => {
 
   it('is not told that a hidden join closes', async () => {
     const { queue, hidden, call, limited } = await setUp();
-    await openJoin(hidden, { payload: 1 });
+    await openJoin(hidden, { payload: 1 }, { waitForDead: false });
     await operations.run({ action: 'move', filter: { queue: hidden }, toQueue: queue });
     for (const action of ['cancel', 'erase'] as const) {
       expect((await operations.preview({ action, filter: { queue } })).sideEffects).toHaveProperty(

@@ -263,15 +263,15 @@ describe('An erasure (R32)', () => {
     expect(await here.dequeue(queue)).toEqual([]);
   });
 
-  it('J3: closes a join that waits for its live and dead tasks', async () => {
+  it('J3: closes a join that waits only for its dead task', async () => {
     const queue = await here.makeQueue();
-    const { joinId, finalQueue } = await makeJoin(queue, 3);
+    const { joinId, finalQueue } = await makeJoin(queue, 2);
     await here.complete([await here.takeOne(queue)]);
     await here.fail([await here.takeOne(queue)], { retryable: false });
 
     const { sideEffects } = await operations.run(erasureOf({ joinId }));
 
-    expect(sideEffects).toEqual({ leaveJoin: 2, closedJoins: { count: 1, sample: [joinId] } });
+    expect(sideEffects).toEqual({ leaveJoin: 1, closedJoins: { count: 1, sample: [joinId] } });
     await until('the final task', async () => (await leftIn(finalQueue)).length === 1);
   });
 

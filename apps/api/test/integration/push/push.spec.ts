@@ -9,7 +9,7 @@ import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
 import { eventually, makeSignal, until } from '@spool/test-bed/support/eventually.js';
 import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
-import { hourMs, idsOf, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { hourMs, idsOf, noBackoff, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { createApplication } from '../../../src/create-application.js';
 import { setUpPushes } from '../../support/push-calls.js';
 
@@ -197,20 +197,26 @@ describe('The secrets of a push', () => {
     expect(await sent()).toEqual(['/tasks', '', undefined, undefined]);
   });
 
-  it('include a token in the path, which is hidden in reads and responses, and kept if sent back', async () => {
+  it('include a token in the path, which is hidden in reads and errors, and kept if sent back', async () => {
     const token = 'madeUp7Kq2Lm9Xw4Rt6Yb1Zc';
-    const { queue, url, deliveries } = await makePush(({ response }) => response.end(`"I am ${token}"`));
+    const { queue, url, deliveries } = await makePush(({ response }) => {
+      response.statusCode = deliveries.length === 1 ? 500 : 200;
+      response.end(`"I am ${token}"`);
+    });
     const { body } = await patch(queue, { push: { url: `${url}/${token}/in` } });
     expect(body.push.url).toBe(`${url}/${hiddenValue}/in`);
-    await here.putQueue(queue, { push: { ...body.push, headers: { Key: 'added' } } });
+    await here.putQueue(queue, { backoff: noBackoff, push: { ...body.push, headers: { Key: 'added' } } });
     expect((await patch(queue, { push: { url: `${url}/${hiddenValue}/out` } })).body.errors).toEqual([
       { path: '/push/url', message: expect.stringContaining('write its token') },
     ]);
     const { id } = await here.enqueue(queue);
     await untilState(id, 'COMPLETED');
-    expect(deliveries.map(({ path }) => path)).toEqual([`/tasks/${token}/in`]);
-    for (const address of [`/v1/tasks/${id}`, `/v1/audit?target=queue:${queue}`])
-      expect(JSON.stringify((await spool.call('GET', address)).body)).not.toContain(token);
+    expect(deliveries.map(({ path }) => path)).toEqual([`/tasks/${token}/in`, `/tasks/${token}/in`]);
+    const { result, ...task } = (await spool.call('GET', `/v1/tasks/${id}`)).body;
+    const audit = await spool.call('GET', `/v1/audit?target=queue:${queue}`);
+    expect(result).toBe(`I am ${token}`);
+    expect(JSON.stringify(task)).toContain('I am (hidden)');
+    expect(JSON.stringify([task, audit.body])).not.toContain(token);
   });
 
   it('never go to another origin', async () => {

@@ -301,10 +301,13 @@ const applyItem = (state: State, call: Call, item: Item, { followUpIds = [] }: I
   noteAudit(state, call);
   const outcome = endAttempt(state, task, item);
   const links = { isJoined: task.stored.isJoined, followsFrom: item.id };
-  const areStored = followUps.every(
-    (followUp, index) =>
-      store(state, { queue: queueOf(followUp), id: followUpIds[index] ?? '', ...links }, followUp) !== null,
-  );
+  const areStored = followUps.every((followUp, index) => {
+    const queue = queueOf(followUp);
+    const limitKey = followUp.limitKey ?? (queue === task.stored.queue ? task.stored.limitKey : null);
+    return (
+      store(state, { queue, id: followUpIds[index] ?? '', ...links }, { ...followUp, limitKey }) !== null
+    );
+  });
   return areStored && followUpIds.length === followUps.length ? outcome : 'other follow-ups';
 };
 

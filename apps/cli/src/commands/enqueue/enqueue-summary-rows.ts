@@ -138,14 +138,10 @@ export class SummaryRows {
   /** Small numbers often add up by chance, so a row is data if its first cell is filled, and is no label of totals. */
   #mayHaveTotals(row: DataRow): boolean {
     // A column that only a few rows fill says nothing by being empty.
-    const [first = '', ...others] = row.cells.filter(
-      (cell, place) => cell !== '' || (this.#columns[place]?.filled ?? 0) * 2 > this.#count,
-    );
-    if (first !== '' && !totalLabel.test(first)) return false;
-    // The first column may hold a note that the last task lacks. That task has all its other cells, and some are texts.
-    const isTask =
-      first === '' && !others.every(isNumber) && !others.some((cell) => cell === '' || totalLabel.test(cell));
-    return !isTask && this.#summedPlace(row) !== -1;
+    const first =
+      row.cells.find((cell, place) => cell !== '' || (this.#columns[place]?.filled ?? 0) * 2 > this.#count) ??
+      '';
+    return (first === '' || totalLabel.test(first)) && this.#summedPlace(row) !== -1;
   }
 
   #summedPlace({ cells }: DataRow): number {

@@ -64,6 +64,8 @@ describe('The text of an error', () => {
     `https://h/x failed in request ${token}`,
     `    at run (file:///app/${token}/a.mjs:10:5)`,
     `ENOENT: open '/tmp/${token}'`,
+    `Could not delete /tmp/${token}`,
+    'https://h/files/Our%20QuarterlyReportForTheBoard.pdf',
     'To send without TLS, add ?tls=off to the address.',
     'Is x = 1? Then a & b = 2.',
     'UPDATE t SET a=?, b=? WHERE id=?',

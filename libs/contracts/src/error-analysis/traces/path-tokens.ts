@@ -1,7 +1,7 @@
 /** The URL of a webhook or a bot has its secret in the path. */
 
-/** The characters of base64, in its plain form and in that for URLs. */
-const longRun = /(?:[\w+-]|%2[BFbf]){20,}/g;
+/** The characters of base64, in its plain form and in that for URLs. The digits of another escape start no run. */
+const longRun = /(?<!%|%[\dA-Fa-f])(?:[\w+-]|%2[BFbf]){20,}/g;
 
 /** Numbers, UUIDs, hashes and most names lack one of the three. */
 const isToken = (run: string): boolean => /\d/.test(run) && /[a-z]/.test(run) && /[A-Z]/.test(run);
@@ -15,7 +15,7 @@ export const maskPath = (path: string, mask: string): string =>
 
 const origin = String.raw`(?:http|ws)s?:\\?/\\?/[^\s/\\?#"]*`;
 /** Python's urllib3 writes `url: /path`, and many libraries write `POST /path`. */
-const beforeRelativeUrl = String.raw`ur[il]\\?["']?[:=] ?\\?["']?|\b(?:GET|HEAD|POST|PUT|PATCH|DELETE) `;
+const beforeRelativeUrl = String.raw`ur[il]\\?["']?[:=] ?\\?["']?|\b(?-i:GET|HEAD|POST|PUT|PATCH|DELETE) `;
 /** PHP escapes slashes in JSON. Chinese and Japanese texts have no blank after a URL. */
 const urlPath = new RegExp(
   String.raw`(${origin}|${beforeRelativeUrl})((?:\\?/[^\s/\\?#"'<>\x60\u3000-\u303f\uff00-\uffef]*)+)`,
