@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { decidePlaces, decideSuperseding } from './superseding.js';
+import { decidePlaces, decideSuperseding, takesPlace } from './superseding.js';
 
 const untouched = {
   state: 'waiting',
@@ -34,3 +34,12 @@ it('gives each place a millisecond of its own, in the order of the thread', () =
     members(['1', 10], ['2', 11], ['3', 12], ['4', 20]),
   );
 });
+
+it.each([
+  [{ dedupMode: 'replace' }, true],
+  [{ dedupMode: 'replace', delayMs: 0 }, true],
+  [{ dedupMode: 'replace', scheduledAt: 100 }, true],
+  [{ dedupMode: 'replace', scheduledAt: 101 }, false],
+  [{ dedupMode: 'replace', delayMs: 1 }, false],
+  [{ dedupMode: 'debounce' }, false],
+])('a task with %j takes a place: %s', (task, expected) => expect(takesPlace(task, 100)).toBe(expected));

@@ -106,7 +106,7 @@ describe('A rolling upgrade from the last release', () => {
     await send(next, 'POST', `${address}/tasks`, { payload: 2, ...version });
     const filter = { queue: address.split('/').at(-1) };
     const restart = await send(next, 'POST', '/v1/operations', { action: 'restart', filter });
-    expect(await send(old, 'GET', `/v1/operations/${restart.id}`)).toMatchObject({ total: 0 });
+    expect(await send(old, 'GET', `/v1/operations/${String(restart.id)}`)).toMatchObject({ total: 0 });
     expect(await take()).toMatchObject([{ payload: 2 }]);
   });
 

@@ -14,10 +14,10 @@ describe.each([
   ['the service', service],
   ['MemorySpool', () => new MemorySpool()],
 ])('The newest version in %s', (_name, connect) => {
-  const begin = async () => {
+  const begin = async (configuration = {}) => {
     const connected = connect();
     const { queues, tasks } = connected.client;
-    const { name } = await queues.put(freshName('queue'));
+    const { name } = await queues.put(freshName('queue'), configuration);
     const write = (payload, more = {}) =>
       tasks.enqueue(name, { payload, threadId: name, dedupKey: 'record', dedupMode: 'replace', ...more });
     const take = async () => (await tasks.dequeue(name, { workerId: 'w' })).tasks[0];
@@ -57,6 +57,19 @@ describe.each([
     expect(await write(1)).toMatchObject({ id, idempotencyKey });
     expect(await write(2)).toMatchObject({ id, payload: 2 });
     expect((await take()).idempotencyKey).not.toBe(idempotencyKey);
+  });
+
+  it.each([
+    [0, 2],
+    [hourMs, 'other'],
+  ])('with strict order and a delay of %d ms lets %j run next', async (delayMs, next) => {
+    const { tasks, write, take } = await begin({ retryOrder: 'block' });
+    await write(1);
+    const { id, leaseToken } = await take();
+    await write('other', { dedupKey: 'other' });
+    await write(2, { delayMs });
+    await tasks.fail(id, { leaseToken, error });
+    expect(await take()).toMatchObject({ payload: next });
   });
 
   it('lets a running task complete', async () => {

@@ -52,7 +52,11 @@ const outcomeOf = async ({ queue, ids }, responses) => {
   return {
     responses: responses.map(({ id, deduplicated }) => [all.indexOf(id), deduplicated]),
     tasks: tasks.map(({ state, payload, type, priority, expiresAt, attempt, scheduledAt, supersededBy }) => ({
-      ...{ state, payload, type, priority, expiresAt },
+      state,
+      payload,
+      type,
+      priority,
+      expiresAt,
       scheduledAt: attempt === 0 ? scheduledAt : null,
       supersededBy: all.indexOf(supersededBy),
     })),
@@ -79,8 +83,9 @@ describe('A batch with dedup keys (D6)', () => {
         singles.push((await here.call('POST', `/v1/queues/${alone.queue}/tasks`, task)).body);
       const refusal = singles.find(({ code }) => code !== undefined);
       expect(batch.body.code).toBe(refusal?.code);
-      if (refusal !== undefined) return void expect(await outcomeOf(together, [])).toEqual(before);
-      expect(await outcomeOf(together, batch.body.tasks)).toEqual(await outcomeOf(alone, singles));
+      const expected = refusal === undefined ? await outcomeOf(alone, singles) : before;
+      expect(await outcomeOf(together, batch.body.tasks ?? [])).toEqual(expected);
+      if (refusal !== undefined) return;
       expect((await elsewhere.call('POST', path, { tasks }, headers)).body).toEqual(batch.body);
     };
     const replace = { dedupKey: 'a', dedupMode: 'replace', payload: 1 };

@@ -209,7 +209,7 @@ describe('A join whose tasks have not all completed (J3)', () => {
       },
     ],
   ])('is blocked by a task that was %s, until an operator closes it', async (_, configure, end) => {
-    const join = await makeJoin(1, {}, await configure());
+    const join = await makeJoin(1, {}, await Promise.resolve(configure()));
     await end(join);
     expect(await afterLook(join.id)).toMatchObject({ state: 'open', blocked: true, abandoned: 1 });
     const [first, second] = await Promise.all([close(join.id), close(join.id)]);
