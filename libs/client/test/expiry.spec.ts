@@ -92,14 +92,18 @@ describe('Expiry in memory', () => {
     ]);
   });
 
-  it('cancels where the queue says so, which a join counts as removed', async () => {
+  it('cancels where the queue says so, which blocks a join', async () => {
     await configure({ onExpiry: 'cancel', onDeath: 'hold', retention: { completedMs: 0 } });
     const batch = [{ payload: 1, ttlMs: 100, threadId: 'ann' }];
-    await memory.client.tasks.enqueueJoin('codes', batch, { task: { payload: 2, ttlMs: 5_000 } });
+    const { join } = await memory.client.tasks.enqueueJoin('codes', batch, {
+      task: { payload: 2, ttlMs: 5_000 },
+    });
     memory.advance(1_000);
+    expect(outcomes()).toEqual(['CANCELLED']);
+    await memory.client.joins.close(join.id);
     expect([outcomes(), expiries()]).toEqual([
       ['CANCELLED', 'ENQUEUED'],
-      [100, 5_100],
+      [100, 6_000],
     ]);
     expect(memory.tasks()[1]?.join?.counts).toMatchObject({ removed: 1, dead: 0 });
   });

@@ -13,13 +13,13 @@ export const tokensOfPath = (path: string): string[] => (path.match(longRun) ?? 
 export const maskPath = (path: string, mask: string): string =>
   path.replaceAll(longRun, (run) => (isToken(run) ? mask : run));
 
-const origin = String.raw`(?:http|ws)s?:\\?/\\?/[^\s/\\?#"]*`;
+const origin = String.raw`(?:https?|wss?|HTTPS?|WSS?):\\?/\\?/[^\s/\\?#"]*`;
 /** Python's urllib3 writes `url: /path`, and many libraries write `POST /path`. */
-const beforeRelativeUrl = String.raw`ur[il]\\?["']?[:=] ?\\?["']?|\b(?-i:GET|HEAD|POST|PUT|PATCH|DELETE) `;
+const beforeRelativeUrl = String.raw`[Uu][Rr][ILil]\\?["']?[:=] ?\\?["']?|\b(?:GET|HEAD|POST|PUT|PATCH|DELETE) `;
 /** PHP escapes slashes in JSON. Chinese and Japanese texts have no blank after a URL. */
 const urlPath = new RegExp(
   String.raw`(${origin}|${beforeRelativeUrl})((?:\\?/[^\s/\\?#"'<>\x60\u3000-\u303f\uff00-\uffef]*)+)`,
-  'gi',
+  'g',
 );
 
 /** Replaces with `***` the tokens in the path of each HTTP URL of a text. The paths of files stay. */
