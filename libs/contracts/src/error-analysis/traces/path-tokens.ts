@@ -13,7 +13,7 @@ export const tokensOfPath = (path: string): string[] => (path.match(longRun) ?? 
 export const maskPath = (path: string, mask: string): string =>
   path.replaceAll(longRun, (run) => (isToken(run) ? mask : run));
 
-const origin = String.raw`(?:https?|wss?|HTTPS?|WSS?):\\?/\\?/[^\s/\\?#"]*`;
+const origin = String.raw`(?:[Hh]ttps?|wss?|HTTPS?|WSS?):\\?/\\?/[^\s/\\?#"]*`;
 /** Python's urllib3 writes `url: /path`, and many libraries write `POST /path`. */
 const beforeRelativeUrl = String.raw`[Uu][Rr][ILil]\\?["']?[:=] ?\\?["']?|\b(?:GET|HEAD|POST|PUT|PATCH|DELETE) `;
 /** PHP escapes slashes in JSON. Chinese and Japanese texts have no blank after a URL. */
