@@ -271,7 +271,7 @@ describe('an erasure', () => {
     await action(page, 'Change all').click();
     await page.getByRole('menuitem', { name: 'Erase tasks' }).click();
     await expectShown(page.getByText('1 held thread will go on'));
-    await expectShown(page.getByText('1 join will close'));
+    await expectShown(page.getByText('1 task will not complete, which blocks its join'));
     await page.setViewportSize({ width: 390, height: 1000 });
     await action(page, 'Erase 2 tasks').click();
     await expectShown(status(page).getByText('2 tasks are erased.'));
@@ -287,6 +287,7 @@ describe('the side effects of a change', () => {
     const queue = await calls.makeQueue();
     const { tasks } = await stage.client.tasks.enqueueJoin(queue, [{ payload: 1, ttlMs: 3_600_000 }], {
       task: { payload: 2 },
+      waitForDead: false,
     });
     const plan = await stage.open(`/operations/plan?action=reschedule&queue=${queue}`);
     await plan.getByLabel('Run at').fill('2100-01-01T00:00');

@@ -236,6 +236,11 @@ describe('The runbooks', () => {
     };
     const create = async (method: 'PUT' | 'POST', address: string, request: object) =>
       (await spool.call<{ id: string; join: { id: string } }>(method, address, request)).body;
+    const makeJoin = async () => {
+      const NAME = await calls.makeQueue();
+      const batch = { tasks: [{ payload: 1 }], join: { task: { payload: 2 }, waitForDead: true } };
+      return { ID: (await create('POST', `/v1/queues/${NAME}/tasks/batch`, batch)).join.id, NAME };
+    };
 
     /** What each command acts on, as the values of its placeholders. The first match applies. */
     const subjects: readonly (readonly [RegExp, () => Promise<Record<string, string>>])[] = [
@@ -244,14 +249,14 @@ describe('The runbooks', () => {
       [/ take-back/, async () => ({ ID: (await calls.takeOne((await makeWaiting()).queue)).id })],
       [/ dead (restart|delete)/, makeDeadTask],
       [
-        /join/,
+        / joins close/,
         async () => {
-          const batch = { tasks: [{ payload: 1 }], join: { task: { payload: 2 }, waitForDead: true } };
-          return {
-            ID: (await create('POST', `/v1/queues/${await calls.makeQueue()}/tasks/batch`, batch)).join.id,
-          };
+          const { ID, NAME } = await makeJoin();
+          await operations.run({ action: 'cancel', filter: { queue: NAME } });
+          return { ID };
         },
       ],
+      [/join/, makeJoin],
       [/ tasks /, async () => ({ ID: (await makeWaiting()).id })],
       [
         / --group GROUP/,
