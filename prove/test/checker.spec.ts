@@ -135,3 +135,12 @@ describe('A call that restarts several tasks of a thread', () => {
     ).toBe('task 1 was restarted as 3, which is not the largest id');
   });
 });
+
+it('The undo of a restart may promote the next task, which no response shows', () => {
+  const model = twoDead();
+  perform(model, { kind: 'restart', ids: [1, 2] }, 50);
+  const entry = makeEntry([60, 70], {}, {});
+  const event: ThreadEvent = { entry, isOptional: false, fromMs: 60, untilMs: 70, steps: [] };
+  const step = { kind: 'items', items: [{ verb: 'revert', id: 3 }], results: [{ status: 'ok' }] } as const;
+  expect(replayItems(model, step, { event, facts })).toBeNull();
+});

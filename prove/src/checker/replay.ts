@@ -153,7 +153,8 @@ const compare = (
     result.outcome === model.outcome &&
     (item.verb === 'keepalive' || result.scheduledAtMs === model.scheduledAtMs) &&
     result.newId === model.newId &&
-    (!hasAllTimes || result.promoted === model.promoted);
+    // A revert has no response that could name the promoted task.
+    (!hasAllTimes || item.verb === 'revert' || result.promoted === model.promoted);
   return isEqual
     ? null
     : `${item.verb} of task ${item.id} was answered "${formatResult(result)}", not "${formatResult(model)}"`;
