@@ -1,6 +1,6 @@
 import { cpSync, existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { routePages } from '../tools/manual/route-pages.mjs';
+import { routePages } from '../tools/manual/route-pages.ts';
 import { collectReferences } from './api/references.mjs';
 import { generatedContentsFile, pageOf, pagesFolder, read, root } from './contents.mjs';
 

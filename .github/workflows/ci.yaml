@@ -104,7 +104,7 @@ jobs:
       - run: npm install --global npm@latest
       - run: npm test
       - if: ${{ !cancelled() }}
-        run: node tools/test.mjs sdks 'python/(library|conformance)'
+        run: node tools/test.ts sdks 'python/(library|conformance)'
 
   image:
     runs-on: ubuntu-24.04

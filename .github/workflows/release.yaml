@@ -20,7 +20,7 @@ jobs:
         with:
           node-version: 26
       - name: Take the text from the changelog
-        run: node tools/package/release-notes.mjs "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" > "$RUNNER_TEMP/notes.md"
+        run: node tools/package/release-notes.ts "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" > "$RUNNER_TEMP/notes.md"
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none

@@ -2,7 +2,7 @@ import react from '@vitejs/plugin-react';
 import { defaultClientConditions, defineConfig } from 'vite';
 import { compression } from 'vite-plugin-compression2';
 // oxlint-disable-next-line no-restricted-imports -- a plugin of the build, which the console does not contain
-import { recordPackages } from '../../tools/package/bundled-packages.mjs';
+import { recordPackages } from '../../tools/package/bundled-packages.ts';
 
 const config = defineConfig({
   // The service sends these instead, where a browser takes them.

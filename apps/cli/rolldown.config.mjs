@@ -1,6 +1,6 @@
 import { defineConfig } from 'rolldown';
-import { recordPackages } from '../../tools/package/bundled-packages.mjs';
-import { licenceNotices } from '../../tools/package/licence-notices.mjs';
+import { recordPackages } from '../../tools/package/bundled-packages.ts';
+import { licenceNotices } from '../../tools/package/licence-notices.ts';
 
 /** A bundle without dependencies: Node takes longer to load the 300 modules of a command than to run it. */
 export default defineConfig({

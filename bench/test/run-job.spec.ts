@@ -12,7 +12,7 @@ const folder = setUpFolder();
 const database = forAllTests(createTestDatabase, (made) => made.drop());
 
 it('The benchmark starts its Spool, and drains a thread with lookahead correctly', async () => {
-  execFileSync(process.execPath, ['tools/build/compile.mjs', 'bench'], { cwd: root });
+  execFileSync(process.execPath, ['tools/build/compile.ts', 'bench'], { cwd: root });
   const job = fork(fileURLToPath(new URL('bench/dist/run-job.js', root)), { execArgv: [] });
   const ended = once(job, 'exit');
   const endpoint = { url: database().url, directory: folder(), serverId: process.pid };

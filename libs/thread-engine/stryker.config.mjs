@@ -1,6 +1,6 @@
 /// <reference types="node" />
 import { fileURLToPath } from 'node:url';
-import jestConfig from '../../jest.config.mjs';
+import jestConfig from '../../jest.config.ts';
 
 /**
  * Mutation tests of the engine: `npm run mutate`. They take too long for `npm test`. Each mutant meets the specs and the
@@ -27,7 +27,7 @@ export default {
       // The mutants are in `.data`, which the repository's own configuration ignores.
       modulePathIgnorePatterns: [],
       testEnvironment: fileURLToPath(
-        new URL('../../tools/testing/jest/bail-environment.mjs', import.meta.url),
+        new URL('../../tools/testing/jest/bail-environment.ts', import.meta.url),
       ),
       testMatch: ['<rootDir>/libs/thread-engine/test/mutation-suite.ts'],
     },

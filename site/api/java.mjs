@@ -1,6 +1,6 @@
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { runQuietly } from '../../tools/system/processes.mjs';
+import { runQuietly } from '../../tools/system/processes.ts';
 import { root } from '../contents.mjs';
 
 /** @typedef {{ p?: string, c?: string, l: string, u?: string }} Item its package, class, label and anchor */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { runQuietly } from '../../tools/system/processes.mjs';
+import { runQuietly } from '../../tools/system/processes.ts';
 import { root } from '../contents.mjs';
 
 /** @type {import('./references.mjs').Generator} */

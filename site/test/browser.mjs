@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { chromium } from 'playwright-core';
-import { findBrowser } from '../../tools/system/find-browser.mjs';
+import { findBrowser } from '../../tools/system/find-browser.ts';
 import { root } from '../contents.mjs';
 import { startServer } from '../server.mjs';
 

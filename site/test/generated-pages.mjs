@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { routeGroups } from '../../tools/manual/route-groups.mjs';
+import { routeGroups } from '../../tools/manual/route-groups.ts';
 import { htmlFolder, read } from '../contents.mjs';
 
 /** @type {[string, string][]} A name, and the generated page on which the search must find it. */

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 
-const compiler = fileURLToPath(new URL('./compile.mjs', import.meta.url));
+const compiler = fileURLToPath(new URL('./compile.ts', import.meta.url));
 let project: string;
 
 beforeEach(() => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { isNodeSupported } from '../system/system-check.mjs';
-import { explainBuildFailure, isInstalled } from './prepare.mjs';
+import { explainBuildFailure, isInstalled } from './prepare.ts';
 
 describe('isNodeSupported', () => {
   it.each([

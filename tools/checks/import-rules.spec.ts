@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { importRulesFile, importRulesText } from './import-rules.mjs';
+import { importRulesFile, importRulesText } from './import-rules.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -119,7 +119,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('The import rules of .oxlintrc.json', () => {
-  it('are those that `node tools/checks/import-rules.mjs` writes', () => {
+  it('are those that `node tools/checks/import-rules.ts` writes', () => {
     expect(readFileSync(path.join(root, importRulesFile), 'utf8')).toBe(importRulesText);
   });
 

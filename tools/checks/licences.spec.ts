@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from '@jest/globals';
-import { isAllowed, refusedLicences } from './licences.mjs';
+import { isAllowed, refusedLicences } from './licences.ts';
 
 describe('refusedLicences', () => {
   it('allows every package of the lockfile', async () => {

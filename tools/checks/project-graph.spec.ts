@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { buildsOf, importsOf, pragmaOf } from '../testing/pragmas.mjs';
+import { buildsOf, importsOf, pragmaOf } from '../testing/pragmas.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const inRoot = (file: string) => path.join(root, file);
@@ -105,7 +105,7 @@ describe('The graph of Nx', () => {
 
   it('runs each test of sdks/test with exactly one project', () => {
     const patterns = Object.values(graph.nodes).flatMap(
-      ({ data }) => data.targets['test']?.options.command?.split('test.mjs sdks ')[1]?.split(' ') ?? [],
+      ({ data }) => data.targets['test']?.options.command?.split('test.ts sdks ')[1]?.split(' ') ?? [],
     );
     const sdkSpecs = filesIn('sdks/test').filter((file) => file.endsWith('.spec.ts'));
     expect(sdkSpecs.filter((file) => patterns.filter((one) => file.startsWith(one)).length !== 1)).toEqual(

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
-import { changesForVersion } from '../build/version.mjs';
+import { changesForVersion } from '../build/version.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const read = (file: string) => readFileSync(root + file, 'utf8');
@@ -45,7 +45,7 @@ describe('The version', () => {
   it.each([[[]], [['v1.2.3']], [['1.2']], [['1.02.3']], [['1.2.3-rc.1']], [['1.2.3', '4']]])(
     'cannot be %j',
     (given) => {
-      const run = spawnSync(process.execPath, [`${root}tools/set-version.mjs`, ...given], {
+      const run = spawnSync(process.execPath, [`${root}tools/set-version.ts`, ...given], {
         encoding: 'utf8',
       });
       expect(run).toMatchObject({ status: 2, stderr: expect.stringContaining('three numbers') });

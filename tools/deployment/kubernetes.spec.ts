@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { eventually } from '@spool/test-bed/support/eventually.js';
-import { installKubernetes } from '../testing/servers/install-conda.mjs';
+import { installKubernetes } from '../testing/servers/install-conda.ts';
 import { chart, everything, examples, releasedChart, releasedValues } from './chart-values.js';
 import { ControlPlane } from './control-plane.js';
 import { at } from './support.js';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type DeploymentProgram, findCommand } from './programs.mjs';
+import { type DeploymentProgram, findCommand } from './programs.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 

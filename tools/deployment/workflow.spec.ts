@@ -52,7 +52,7 @@ it('tries the newest Node, npm and Python every night, outside the required chec
 describe('The workflow of a release', () => {
   const release = read('.github/workflows/release.yaml');
   const { version } = JSON.parse(read('package.json'));
-  const script = fileURLToPath(new URL('../package/release-notes.mjs', import.meta.url));
+  const script = fileURLToPath(new URL('../package/release-notes.ts', import.meta.url));
   const notesOf = (tag) =>
     spawnSync(process.execPath, [script, tag, 'https://git.example/spool'], { encoding: 'utf8' });
 

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from '@jest/globals';
-import { parseSettings, withSettingsFile } from './settings-file.mjs';
+import { parseSettings, withSettingsFile } from './settings-file.ts';
 
 describe('A file of settings', () => {
   it.each([

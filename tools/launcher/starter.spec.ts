@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, describe, expect, it, jest } from '@jest/globals';
-import { startersAmong } from './starter.mjs';
+import { startersAmong } from './starter.ts';
 
 jest.setTimeout(60_000);
 
@@ -36,7 +36,7 @@ describe('A process that npm started', () => {
   afterAll(() => rmSync(folder, { recursive: true }));
   // Its last timer comes after the watch's, so "stays" means that the watch has looked.
   const program = `
-    import { whenStarterEnds } from ${JSON.stringify(new URL('./starter.mjs', import.meta.url).href)};
+    import { whenStarterEnds } from ${JSON.stringify(new URL('./starter.ts', import.meta.url).href)};
     const end = (word) => { console.log(word); process.exit(); };
     whenStarterEnds(() => end('stops'));
     process.on('SIGUSR2', () => setTimeout(() => end('stays'), 500));

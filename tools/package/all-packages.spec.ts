@@ -174,7 +174,7 @@ it('names every missing tool before it builds anything', () => {
   const options = { cwd: root, env: { PATH: project }, encoding: 'utf8' } as const;
   const { status, stderr } = spawnSync(
     process.execPath,
-    ['tools/package/pack.mjs', '--all', packages],
+    ['tools/package/pack.ts', '--all', packages],
     options,
   );
   expect(status).toBe(1);

@@ -40,7 +40,7 @@ export const makeProject = (): string => {
 /** Packs all packages. The result finds a tarball by its name without the version, such as `spool-client`. */
 export const packAll = async (): Promise<(name: string) => string> => {
   const folder = mkdtempSync(path.join(tmpdir(), 'spool-tarballs-'));
-  await run(root, process.execPath, 'tools/package/pack.mjs', folder);
+  await run(root, process.execPath, 'tools/package/pack.ts', folder);
   const files = readdirSync(folder);
   return (name) => path.join(folder, files.find((file) => new RegExp(`^${name}-\\d`).test(file)) ?? name);
 };

@@ -2,8 +2,8 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { chooseServer, installAdvice, noteServer, upgradeAdvice } from './choose-server.mjs';
-import { findUnpackedServer, inspectServer } from './find-server.mjs';
+import { chooseServer, installAdvice, noteServer, upgradeAdvice } from './choose-server.ts';
+import { findUnpackedServer, inspectServer } from './find-server.ts';
 
 let folder: string;
 let directory: string;

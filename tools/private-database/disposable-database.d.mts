@@ -1,4 +1,4 @@
-import type { DatabaseServer } from './find-server.mjs';
+import type { DatabaseServer } from './find-server.ts';
 
 export interface PrivateDatabaseOptions {
   /** The folder of data, log and socket. A second start in the same folder finds the data of the first. */

@@ -8,7 +8,7 @@ import {
   inspectServer,
   parseServerVersion,
   serverCandidates,
-} from './find-server.mjs';
+} from './find-server.ts';
 
 let folder: string;
 

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { createConnection, type RowDataPacket } from 'mysql2/promise';
-import { startPrivateDatabase } from './disposable-database.mjs';
-import { usePrivateDatabase } from './private-database.mjs';
+import { startPrivateDatabase } from './disposable-database.ts';
+import { usePrivateDatabase } from './private-database.ts';
 
 jest.setTimeout(120_000);
 

@@ -3,8 +3,8 @@ import { Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
-import { causeInLog } from './server-log.mjs';
-import { findSocketProblem } from './server-socket.mjs';
+import { causeInLog } from './server-log.ts';
+import { findSocketProblem } from './server-socket.ts';
 
 let folder: string;
 

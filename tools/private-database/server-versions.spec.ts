@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from '@jest/globals';
-import { firstFitVersions, upgradeOf } from './server-versions.mjs';
+import { firstFitVersions, upgradeOf } from './server-versions.ts';
 
 it.each([
   ['mariadb', '10.5.29', '10.6.20'],

@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
-import { findProgram } from '../system/find-program.mjs';
-import { identifyProcess } from '../system/process-identity.mjs';
-import { isGreeting, killServer } from './server-process.mjs';
+import { findProgram } from '../system/find-program.ts';
+import { identifyProcess } from '../system/process-identity.ts';
+import { isGreeting, killServer } from './server-process.ts';
 
 jest.setTimeout(180_000);
 
@@ -21,7 +21,7 @@ const program = `
     fs[name] = (file, ...rest) => real(String(file).startsWith('/proc/') ? '/no' + file : file, ...rest);
   }
   syncBuiltinESMExports();
-  const { usePrivateDatabase } = await import(${JSON.stringify(new URL('./private-database.mjs', import.meta.url).href)});
+  const { usePrivateDatabase } = await import(${JSON.stringify(new URL('./private-database.ts', import.meta.url).href)});
   const { release } = await usePrivateDatabase(process.argv[1], { report: console.log, signal: new AbortController().signal });
   console.log('ready');
   process.stdin.resume().on('end', release);`;

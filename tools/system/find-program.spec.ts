@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { packagesToInstall } from './debian-packages.mjs';
-import { programCandidates } from './find-program.mjs';
+import { packagesToInstall } from './debian-packages.ts';
+import { programCandidates } from './find-program.ts';
 
 describe('programCandidates', () => {
   it('lists PATH before the folders of the system', () => {

@@ -5,9 +5,9 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { findPortProblem } from '../launcher/api-process.mjs';
-import { identifyProcess, isAlive, stateOfProcess } from './process-identity.mjs';
-import { withExclusiveLock } from './processes.mjs';
+import { findPortProblem } from '../launcher/api-process.ts';
+import { identifyProcess, isAlive, stateOfProcess } from './process-identity.ts';
+import { withExclusiveLock } from './processes.ts';
 
 let folder: string;
 let lock: string;

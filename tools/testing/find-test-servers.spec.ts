@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
-import { useOrReplace } from './find-test-servers.mjs';
+import { useOrReplace } from './find-test-servers.ts';
 
 const installed = { kind: 'mysql', version: '8.0.44', binary: '/confined/mysqld', environment: {} } as const;
 const unpacked = { ...installed, binary: '/cache/usr/sbin/mysqld', baseDirectory: '/cache/usr' };

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
-import { dropSlowerTests, hasPace, paces } from './paces.mjs';
+import { dropSlowerTests, hasPace, paces } from './paces.ts';
 
 const folder = setUpFolder();
 

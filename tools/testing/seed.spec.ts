@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { readConfigureGlobal } from 'fast-check';
-import { readGivenSeed, readTestSeed } from './seed.mjs';
+import { readGivenSeed, readTestSeed } from './seed.ts';
 
 it.each([{}, { SPOOL_TEST_SEED: '' }])('has a fixed seed when none is given: %j', (environment) => {
   expect([readGivenSeed(environment), readTestSeed(environment)]).toEqual([undefined, 1]);

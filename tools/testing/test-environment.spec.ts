@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { environmentWithoutSettings } from './test-run.mjs';
+import { environmentWithoutSettings } from './test-run.ts';
 
 const loopback = 'localhost,127.0.0.1,::1';
 const withoutProxyFor = (hosts: string) => ({ no_proxy: hosts, NO_PROXY: hosts });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { countFiles, formatFailures, formatParts, formatSlowest, sumParts } from './test-run.mjs';
+import { countFiles, formatFailures, formatParts, formatSlowest, sumParts } from './test-run.ts';
 
 const file = { project: 'unit', file: 'a.spec.ts', passed: 12, failed: 0, skipped: 0, seconds: 1.5 };
 const run = { projects: ['unit'], exitCode: 0, isWhole: true };

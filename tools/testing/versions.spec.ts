@@ -49,7 +49,7 @@ const pins = {
   ),
   MySQL: series(pinned('.ci/install.sh', /mysql-server=(.*)/g)),
   MariaDB: [mariadbOfDebian.bookworm, mariadbOfDebian[minimalDebian]],
-  OceanBase: series(pinned('tools/testing/seekdb/install.mjs', /seekdbVersion = (.*)/g)),
+  OceanBase: series(pinned('tools/testing/seekdb/install.ts', /seekdbVersion = (.*)/g)),
 };
 
 describe('The table of supported versions', () => {
@@ -72,7 +72,7 @@ describe('The table of supported versions', () => {
   });
 
   it('names the versions of MySQL that only the manual step runs', () => {
-    const manual = pinned('tools/testing/servers/main.mjs', /testedVersions = (.*)/g).filter(
+    const manual = pinned('tools/testing/servers/main.ts', /testedVersions = (.*)/g).filter(
       (version) => !pins.MySQL.includes(series([version])[0]),
     );
     expect(rows.get('MySQL').untested).toContain(`${manual.join(' and ')} are a manual step`);

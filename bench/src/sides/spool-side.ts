@@ -157,7 +157,7 @@ const startWorker = (
 };
 
 const repository = new URL('../../../', import.meta.url);
-const endWithParent = new URL('tools/launcher/end-with-parent.mjs', repository).href;
+const endWithParent = new URL('tools/launcher/end-with-parent.ts', repository).href;
 const heapProbe = new URL('heap-probe.js', import.meta.url).href;
 const profileProbe = new URL('profile-probe.js', import.meta.url).href;
 const readyText = 'Spool is ready at ';

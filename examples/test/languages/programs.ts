@@ -8,7 +8,7 @@ import { inRepository } from '@spool/test-bed/support/manual.js';
 export type Command = readonly [program: string, ...options: string[]];
 type Variables = Readonly<Record<string, string>>;
 
-/** A file that `tools/testing/languages/install.mjs` has installed. */
+/** A file that `tools/testing/languages/install.ts` has installed. */
 export const installed = (file: string): string => inRepository(`tools/testing/languages/dist/${file}`);
 export const python = installed('python/bin/python');
 

@@ -4,9 +4,9 @@ import path from 'node:path';
 import {
   type PrivateDatabase,
   startPrivateDatabase,
-} from '../../../tools/private-database/disposable-database.mjs';
+} from '../../../tools/private-database/disposable-database.ts';
 
-export { findServerKinds } from '../../../tools/private-database/disposable-database.mjs';
+export { findServerKinds } from '../../../tools/private-database/disposable-database.ts';
 
 /** The kind of a database server. */
 export type ServerKind = PrivateDatabase['kind'];

@@ -3,12 +3,12 @@ import { mkdtempSync, renameSync, rmSync, statfsSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-import { findPackageFile } from '../../../tools/system/find-program.mjs';
+import { findPackageFile } from '../../../tools/system/find-program.ts';
 
 /** Programs of installed or unpacked packages. */
-export { findPackageFile, findProgram } from '../../../tools/system/find-program.mjs';
-export { readTestSeed } from '../../../tools/testing/seed.mjs';
-export { findFreePort } from '../../../tools/system/free-port.mjs';
+export { findPackageFile, findProgram } from '../../../tools/system/find-program.ts';
+export { readTestSeed } from '../../../tools/testing/seed.ts';
+export { findFreePort } from '../../../tools/system/free-port.ts';
 
 const architectures: Readonly<Record<string, string>> = { x64: 'x86_64', arm64: 'aarch64' };
 /** The thread-safe build: with the other, one of a thousand concurrent reads of the clock lacks the offset. */

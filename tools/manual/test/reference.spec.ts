@@ -20,7 +20,7 @@ describe('The generated parts of the reference', () => {
   it('are current: npm run docs:reference writes them', async () => {
     // SWC keeps a cache in the home folder, which would otherwise be the repository.
     const options = { folder: inRepository(''), environment: { HOME: homedir() } };
-    expect(await runShell('node tools/manual/reference.mjs --check', options)).toBe('');
+    expect(await runShell('node tools/manual/reference.ts --check', options)).toBe('');
   });
 });
 

@@ -1,4 +1,4 @@
-import type { startInBackground } from './commands.mjs';
+import type { startInBackground } from './commands.ts';
 
 export interface ImageConfig {
   User: string;

@@ -9,7 +9,7 @@ import type { Secrets } from './scenario.js';
 import type { Settings } from './settings.js';
 import path from 'node:path';
 
-/** The data that a release has stored. It is written once, by `tools/record-release.mjs`, and kept for ever. */
+/** The data that a release has stored. It is written once, by `tools/record-release.ts`, and kept for ever. */
 export interface Release {
   readonly name: string;
   readonly dump: string;

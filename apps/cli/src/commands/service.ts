@@ -1,7 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { createRequire } from 'node:module';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { subcommand } from '../arguments.js';
 import { environmentOf, type GlobalOptions, packageRoot, type Program, readSettings } from '../context.js';
 import { exitCodes, ReportedError, usageError } from '../errors.js';
@@ -20,13 +21,17 @@ const serviceFile = (file: string): URL => {
   );
 };
 
+/** A program of the launcher, which is TypeScript in a clone and compiled in the package. */
+const launcherFile = (name: string): URL =>
+  pathToFileURL(createRequire(serviceFile('tools/launcher/package.json')).resolve(`@spool/launcher/${name}`));
+
 /** Runs a program on this terminal, and ends with its exit code. */
 const run = async (
   { signal }: Terminal,
-  [file = '', ...options]: readonly string[],
+  [file, ...options]: readonly [URL, ...string[]],
   env: NodeJS.ProcessEnv,
 ): Promise<void> => {
-  const child = spawn(process.execPath, ['--', fileURLToPath(serviceFile(file)), ...options], {
+  const child = spawn(process.execPath, ['--', fileURLToPath(file), ...options], {
     env,
     stdio: 'inherit',
   });
@@ -36,7 +41,7 @@ const run = async (
 };
 
 const serve = async (environment: NodeJS.ProcessEnv): Promise<void> => {
-  const launcher = (await import(serviceFile('tools/launcher/server.mjs').href)) as Launcher;
+  const launcher = (await import(launcherFile('server').href)) as Launcher;
   // A second signal must not end this process before its database.
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.removeAllListeners(name);
   const exitCode = await launcher.runServer({ directory: process.cwd(), environment });
@@ -82,7 +87,7 @@ export const addService = (program: Program): void => {
   const { terminal } = program;
   const options = (): GlobalOptions => program.opts<GlobalOptions>();
   const maintain = (...command: string[]): Promise<void> =>
-    run(terminal, ['tools/launcher/maintain.mjs', ...command], environmentOf(options(), terminal));
+    run(terminal, [launcherFile('maintain'), ...command], environmentOf(options(), terminal));
   subcommand(
     program,
     'server',
@@ -123,6 +128,6 @@ export const addService = (program: Program): void => {
     .action(async ({ outage }: { readonly outage?: true }) => {
       const { url, apiKey } = await readSettings(options(), terminal);
       const file = `tools/demo/dist/${outage === true ? 'outage' : 'main'}.js`;
-      await run(terminal, [file], { ...terminal.environment, SPOOL_URL: url, SPOOL_API_KEY: apiKey });
+      await run(terminal, [serviceFile(file)], { ...terminal.environment, SPOOL_URL: url, SPOOL_API_KEY: apiKey });
     });
 };

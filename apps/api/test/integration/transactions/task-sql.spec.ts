@@ -11,7 +11,7 @@ import { statementNotes } from '../../support/task-sql/statement-notes.js';
 
 const page = 'docs/reference/task-sql.md';
 const notesFile = 'apps/api/test/support/task-sql/statement-notes.ts';
-const renewal = `Renew ${page}, and commit it: SPOOL_TEST_WRITE_SQL=1 node tools/test.mjs integration task-sql`;
+const renewal = `Renew ${page}, and commit it: SPOOL_TEST_WRITE_SQL=1 node tools/test.ts integration task-sql`;
 const maxWords = 1_200;
 
 const inRepository = (file: string): URL => new URL(`../../../../../${file}`, import.meta.url);

@@ -1,0 +1,194 @@
+/**
+ * The tables of task fields and queue settings in docs/reference, from the built contracts.
+ *
+ * @typedef {{
+ *   type?: string | string[], anyOf?: Schema[], const?: unknown, enum?: unknown[], format?: string, items?: Schema,
+ *   properties?: Record<string, Schema>, required?: string[], minimum?: number, exclusiveMinimum?: number,
+ *   maximum?: number, default?: unknown, description?: string,
+ * }} Schema
+ * @typedef {Omit<Schema, 'type'> & { type: string | undefined }} Choice
+ * @typedef {{ name: string, schema: Schema, isRequired: boolean }} Field
+ */
+import * as contracts from '@spool/contracts';
+import { z } from 'zod';
+import { code, listOf, markdownTable } from './markdown.ts';
+
+/** @type {(schema: z.ZodType, io: 'input' | 'output') => Schema} */
+const jsonSchemaOf = (schema, io) =>
+  /** @type {Schema} */ (z.toJSONSchema(schema, { io, unrepresentable: 'any' }));
+
+/**
+ * The forms that a value can have, each with one type.
+ *
+ * @type {(schema: Schema) => Choice[]}
+ */
+const choicesOf = (schema) =>
+  schema.anyOf?.flatMap(choicesOf) ?? [schema.type].flat().map((type) => ({ ...schema, type }));
+
+/** @type {[ms: number, unit: string][]} */
+const units = [
+  [86_400_000, 'day'],
+  [3_600_000, 'hour'],
+  [60_000, 'minute'],
+  [1_000, 'second'],
+];
+
+/** @type {(ms: number) => string} */
+const durationOf = (ms) => {
+  const [size, unit] = units.find(([unitMs]) => ms % unitMs === 0) ?? [1, 'millisecond'];
+  return new Intl.NumberFormat('en', { style: 'unit', unit, unitDisplay: 'long' }).format(ms / size);
+};
+
+/** @type {(name: string, value: unknown) => boolean} */
+const isDuration = (name, value) => name.endsWith('Ms') && typeof value === 'number' && value > 0;
+
+/** @type {(name: string, choice: Choice) => string} */
+const rangeOf = (name, { minimum, exclusiveMinimum, maximum = Number.MAX_SAFE_INTEGER }) => {
+  if (maximum === Number.MAX_SAFE_INTEGER) return '';
+  const shown = (/** @type {number} */ value) =>
+    isDuration(name, value) ? durationOf(value) : value.toLocaleString('en');
+  return minimum === undefined
+    ? ` above ${exclusiveMinimum}, up to ${shown(maximum)}`
+    : ` from ${shown(minimum)} to ${shown(maximum)}`;
+};
+
+/** @type {(name: string, choice: Choice) => string[]} */
+const namesOfChoice = (name, choice) => {
+  if (choice.const !== undefined) return [code(choice.const)];
+  if (choice.enum !== undefined) return choice.enum.map(code);
+  if (choice.format === 'date-time') return ['time'];
+  if (choice.type === 'array') return [`list of ${choicesOf(choice.items ?? {})[0]?.type}s`];
+  if (choice.type === undefined) return ['any JSON'];
+  return [
+    (name.endsWith('Ms') && choice.type === 'integer' ? 'duration' : choice.type) + rangeOf(name, choice),
+  ];
+};
+
+/** @type {(field: Field, options: { showsNull: boolean }) => string} */
+const typeOf = ({ name, schema }, { showsNull }) =>
+  listOf(
+    choicesOf(schema)
+      .filter(({ type }) => showsNull || type !== 'null')
+      .flatMap((choice) => namesOfChoice(name, choice)),
+  );
+
+/** @type {(field: Field) => string} */
+const descriptionOf = ({ name, schema }) => {
+  const description = schema.description ?? choicesOf(schema)[0]?.description;
+  if (description === undefined)
+    throw new Error(`The field "${name}" needs a description in libs/contracts.`);
+  return description;
+};
+
+/**
+ * The fields of an object, each followed by its own fields where `isOpened` says so.
+ *
+ * @type {(object: Pick<Schema, 'properties' | 'required'>, isOpened?: (name: string) => boolean, prefix?: string) => Field[]}
+ */
+const fieldsOf = (object, isOpened = () => false, prefix = '') =>
+  Object.entries(object.properties ?? {}).flatMap(([key, schema]) => {
+    const name = prefix + key;
+    const inner = isOpened(name) ? fieldsOf(choicesOf(schema)[0] ?? {}, isOpened, `${name}.`) : [];
+    return [{ name, schema, isRequired: object.required?.includes(key) === true }, ...inner];
+  });
+
+/** @type {(field: Field) => string} */
+const defaultOf = ({ name, schema, isRequired }) => {
+  if (isRequired) return 'required';
+  if (schema.default === undefined) return 'not set';
+  return (
+    code(schema.default) +
+    (isDuration(name, schema.default) ? ` (${durationOf(Number(schema.default))})` : '')
+  );
+};
+
+/**
+ * In a request, null only means that a field is left out.
+ *
+ * @type {(schema: z.ZodType) => string}
+ */
+const requestTable = (schema) =>
+  markdownTable(
+    ['field', 'type', 'meaning'],
+    fieldsOf(jsonSchemaOf(schema, 'input')).map((field) => [
+      code(field.name),
+      typeOf(field, { showsNull: false }) + (field.isRequired ? ', required' : ''),
+      descriptionOf(field) +
+        (field.schema.default === undefined ? '' : ` The default is ${defaultOf(field)}.`),
+    ]),
+  );
+
+/** @type {(schema: z.ZodType, isOpened?: (name: string) => boolean) => string} */
+const responseTable = (schema, isOpened) =>
+  markdownTable(
+    ['field', 'type', 'meaning'],
+    fieldsOf(jsonSchemaOf(schema, 'output'), isOpened).map((field) => [
+      code(field.name),
+      typeOf(field, { showsNull: true }) + (field.isRequired ? '' : ', optional'),
+      descriptionOf(field),
+    ]),
+  );
+
+const guides = {
+  '[retries](../guides/retries-and-dead-tasks.md)': ['maxAttempts', 'backoff', 'deadLetter'],
+  '[disk space](../performance.md#disk-space)': ['retention'],
+  '[leases](../concepts.md#leases)': ['keepaliveTimeoutMs'],
+  '[timeouts](../guides/stopping-tasks.md#set-a-timeout-for-tasks-that-run-too-long)': ['maxRunMs'],
+  '[deduplication](../guides/deduplication.md)': ['dedupWindowMs'],
+  '[priorities and limits](../guides/priorities-and-limits.md)': ['ordering', 'limits', 'inheritPriority'],
+  '[order and holds](../guides/order-and-holds.md)': ['retryOrder', 'onDeath'],
+  '[expiry](../guides/expiry.md)': ['ttlMs', 'onExpiry'],
+  '[breaker](../guides/breaker.md)': ['breaker'],
+  '[hot threads](../guides/hot-threads.md)': ['lookahead'],
+  '[push](../guides/push.md)': ['push'],
+  '[threads](../concepts.md#threads)': ['threadScope'],
+  '[console](console.md)': ['description'],
+};
+
+/** @type {(field: Field) => string} */
+const guideOf = ({ name }) => {
+  const [setting = ''] = name.split('.');
+  const [guide] = Object.entries(guides).find(([, settings]) => settings.includes(setting)) ?? [];
+  if (guide === undefined)
+    throw new Error(`The setting "${setting}" needs a guide in tools/manual/field-tables.ts.`);
+  return guide;
+};
+
+export const queueSettingsTable = () =>
+  markdownTable(
+    ['setting', 'type', 'default', 'meaning', 'guide'],
+    fieldsOf(jsonSchemaOf(contracts.queueConfiguration, 'input'), (name) => name !== 'limits.perKey').map(
+      (field) => [
+        code(field.name),
+        typeOf(field, { showsNull: field.schema.default === null }),
+        defaultOf(field),
+        descriptionOf(field),
+        guideOf(field),
+      ],
+    ),
+  );
+
+const addedByGet = z.object(
+  Object.fromEntries(
+    Object.entries(contracts.taskDetail.shape).filter(([name]) => !(name in contracts.task.shape)),
+  ),
+);
+
+/** Only names the fields whose rows the table of a stored task already has. */
+function leasedTaskFields() {
+  const described = new Set(responseTable(contracts.task).match(/^\| `.*/gm));
+  const rows = responseTable(contracts.leasedTask).split('\n');
+  const names = rows.filter((row) => described.has(row)).map((row) => row.split(' ')[1] ?? '');
+  const list = new Intl.ListFormat('en-GB').format(names);
+  const table = rows.filter((row) => !described.has(row)).join('\n');
+  return `${table}\n\nThe task also has these fields, [as described above](#a-task-as-the-api-returns-it): ${list}.`;
+}
+
+export const taskFieldTables = () => ({
+  enqueue: requestTable(contracts.newTask),
+  task: responseTable(contracts.task, (name) => name === 'lease'),
+  detail: responseTable(addedByGet),
+  attempt: responseTable(contracts.taskAttempt),
+  dequeue: requestTable(contracts.dequeueRequest),
+  leased: leasedTaskFields(),
+});

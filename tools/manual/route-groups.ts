@@ -1,0 +1,53 @@
+/**
+ * The groups in which the reference shows the routes.
+ *
+ * @typedef {import('@spool/contracts').Route} Route
+ * @typedef {{ title: string, slug: string, routes: [name: string, route: Route][] }} RouteGroup
+ */
+import { routes } from '@spool/contracts';
+import { code, listOf } from './markdown.ts';
+
+/** A route belongs to the first group that matches its path without `/v1/`. The scope `work` decides before the path. */
+const pathsByTitle = {
+  Tasks: /^(tasks|queues\/:queue\/tasks)/,
+  Workers: null,
+  Queues: /^(queue|overrides)/,
+  Threads: /^(thread|forecast)/,
+  Joins: /^joins/,
+  'Dead tasks': /^dead-tasks/,
+  'Bulk operations': /^operations/,
+  Schedules: /^schedule/,
+  'Search and monitoring':
+    /^(search|problems|recent-errors|workers|statistics|deploys|events|health|metrics|openapi)/,
+  Alerts: /^alert/,
+  'Keys, operators and the audit log': /^(api-keys|operators|audit|activity)/,
+  'Sessions and saved views': /^(session|views)/,
+};
+
+/** @type {(route: Route) => string} */
+const titleOf = ({ path, permission }) => {
+  if (String(permission) === 'work') return 'Workers';
+  const shortPath = path.replace(/^\/(v1\/)?/, '');
+  const [title] = Object.entries(pathsByTitle).find(([, paths]) => paths?.test(shortPath)) ?? [];
+  if (title === undefined) throw new Error(`${path} needs a group in tools/manual/route-groups.ts.`);
+  return title;
+};
+
+/** @type {RouteGroup[]} */
+export const routeGroups = Object.keys(pathsByTitle).map((title) => ({
+  title,
+  slug: title.toLowerCase().replaceAll(/\W+/g, '-'),
+  routes: Object.entries(routes).filter(([, route]) => titleOf(route) === title),
+}));
+
+/** @type {(route: Route) => string} */
+export const pathOf = ({ path }) => path.replaceAll(/:(\w+)/g, '{$1}');
+
+/** @type {(route: Route) => string} */
+export const addressOf = (route) => code(`${route.method} ${pathOf(route)}`);
+
+/** @type {(route: Route) => string} */
+export const scopeOf = ({ permission }) => {
+  if (permission === 'public') return 'none';
+  return permission === 'signed-in' ? 'any' : listOf(permission.map(code));
+};

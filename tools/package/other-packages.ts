@@ -1,0 +1,110 @@
+/** Builds what `npm run package -- --all` adds to the npm tarballs. Each build starts from a clean copy of its source. */
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { importFromService } from '../build/built-service.ts';
+import { runQuietly } from '../system/processes.ts';
+
+/** @typedef {{ root: string, version: string, destination: string, signal: AbortSignal }} Build */
+
+const tools = [
+  { title: 'Python 3.15 or newer with pip, for the wheel', command: ['python3', '-m', 'pip', '--version'] },
+  { title: 'a JDK 25 or newer, for the Java libraries', command: ['jar', '--version'] },
+  { title: 'Maven 3.10 or newer, for the Java libraries', command: ['mvn', '--version'] },
+  { title: 'Helm, for the chart', command: ['helm', 'version'] },
+];
+
+/** Throws an error that names every missing tool, so that nobody waits for a build to learn of the next. */
+export function requireTools() {
+  const missing = tools
+    .filter(({ command: [program = '', ...options] }) => spawnSync(program, options).status !== 0)
+    .map(({ title, command }) => `  - ${title} (\`${command.join(' ')}\` fails)`);
+  if (missing.length === 0) return;
+  throw new Error(
+    `--all needs these tools on the PATH:\n${missing.join('\n')}\nWithout --all, the npm packages need only Node.`,
+  );
+}
+
+/**
+ * Runs `work` in a temporary copy of a folder, without the leftovers of earlier builds.
+ *
+ * @param {string} source
+ * @param {(copy: string) => Promise<void>} work
+ */
+async function inCopyOf(source, work) {
+  const copy = mkdtempSync(path.join(tmpdir(), 'spool-source-'));
+  try {
+    const filter = (/** @type {string} */ file) =>
+      !/^(\..+|target|dist|__pycache__)$/.test(path.basename(path.relative(source, file)));
+    cpSync(source, copy, { recursive: true, filter });
+    await work(copy);
+  } finally {
+    rmSync(copy, { recursive: true, force: true });
+  }
+}
+
+/** @param {Build} build */
+const buildWheel = ({ root, destination, signal }) =>
+  inCopyOf(path.join(root, 'sdks/python'), (cwd) =>
+    runQuietly('python3', ['-m', 'pip', 'wheel', '--no-deps', '--wheel-dir', destination, '.'], {
+      cwd,
+      signal,
+    }),
+  );
+
+/** @param {Build} build */
+const buildMavenRepository = ({ root, version, destination, signal }) =>
+  inCopyOf(path.join(root, 'sdks/java'), async (cwd) => {
+    // Only this property outranks a company's repository in `settings.xml`. Maven decodes an encoded path as Latin-1.
+    const repository = `-DaltReleaseDeploymentRepository=packages::file://${path.join(destination, 'maven')}`;
+    const options = ['--batch-mode', '--quiet', '-Dmaven.test.skip', '-Dmaven.install.skip', repository];
+    await runQuietly('mvn', [...options, 'deploy'], { cwd, signal });
+    // A release on GitHub has only files, so the folder is there as an archive too.
+    const archive = ['--create', '--no-manifest', '--file', `spool-maven-${version}.zip`, 'maven'];
+    await runQuietly('jar', archive, { cwd: destination, signal });
+  });
+
+/** @param {Build} build */
+const buildChart = ({ root, version, destination, signal }) =>
+  inCopyOf(path.join(root, 'docker/helm/spool'), async (cwd) => {
+    await runQuietly('helm', ['package', '.'], { cwd, signal });
+    // Helm gives the chart the same file name as npm gives the server.
+    cpSync(path.join(cwd, `spool-${version}.tgz`), path.join(destination, `spool-chart-${version}.tgz`));
+  });
+
+/** @param {Build} build */
+async function writeOpenApi({ version, destination }) {
+  const { openApiDocument } = /** @type {{ openApiDocument: () => object }} */ (
+    await importFromService('http/openapi.js')
+  );
+  const text = `${JSON.stringify(openApiDocument(), null, 2)}\n`;
+  writeFileSync(path.join(destination, `spool-openapi-${version}.json`), text);
+}
+
+/**
+ * Writes the format of `sha256sum`. The folder `maven` has Maven's own checksums.
+ *
+ * @param {string} folder
+ */
+function writeChecksums(folder) {
+  const names = readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
+    entry.isFile() ? entry.name : [],
+  );
+  const lineOf = (/** @type {string} */ name) =>
+    `${createHash('sha256')
+      .update(readFileSync(path.join(folder, name)))
+      .digest('hex')}  ${name}\n`;
+  writeFileSync(path.join(folder, 'SHA256SUMS'), names.sort().map(lineOf).join(''));
+}
+
+/**
+ * Adds the other packages to the npm tarballs in `destination`, and then the checksums of all.
+ *
+ * @param {Build} build
+ */
+export async function addOtherPackages(build) {
+  for (const add of [buildWheel, buildChart, writeOpenApi, buildMavenRepository]) await add(build);
+  writeChecksums(build.destination);
+}

@@ -1,0 +1,126 @@
+/**
+ * `npm run package`: writes the npm tarballs to `dist/packages`, or to the folder that it is given. With `--all`, it adds
+ * the other packages and the checksums.
+ */
+import '../system/system-check.mjs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { prepareBuild } from '../build/prepare.ts';
+import { listenForStop, runQuietly } from '../system/processes.ts';
+import { embedClient, withEmbeddedClient } from './embed-client.ts';
+import { addOtherPackages, requireTools } from './other-packages.ts';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const projects = ['.', 'libs/client', 'libs/nestjs', 'apps/cli'];
+/** These name projects and tools of the repository, which an installation does not have. */
+const unshipped = new Set(['scripts', 'devDependencies', 'workspaces', 'overrides', 'nx', '@spool/source']);
+
+/** @param {string} project */
+function readManifest(project) {
+  const text = readFileSync(path.join(root, project, 'package.json'), 'utf8');
+  return /** @type {{ version: string, files: string[], dependencies?: object }} */ (
+    JSON.parse(text, (name, /** @type {unknown} */ value) => (unshipped.has(name) ? undefined : value))
+  );
+}
+
+const inlineLink = /\[([^\]\n]+)\]\(([^\s:#)]+)(?:#[^\s)]*)?\)/g;
+const linkDefinition = /^\[([^\]\n]+)\]: ([^\s:#]+)(?:[# ].*)?\n/gm;
+
+/**
+ * A link to a file that the package does not have becomes its text, with the file's place in the repository.
+ *
+ * @param {string} folder the contents of the tarball
+ * @param {string} project
+ */
+function replaceOutsideLinks(folder, project) {
+  const pages = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
+    (name) => name.endsWith('.md') && !name.startsWith('dist/'),
+  );
+  for (const page of pages) {
+    /** @type {(link: string, label: string, target: string) => string} */
+    const replacementOf = (link, label, target) => {
+      const file = path.join(path.dirname(page), target);
+      if (!file.startsWith('..') && existsSync(path.join(folder, file))) return link;
+      return `${label} (\`${path.join(project, file)}\` in the repository)`;
+    };
+    let text = readFileSync(path.join(folder, page), 'utf8').replaceAll(inlineLink, replacementOf);
+    for (const [definition, label = '', target = ''] of text.matchAll(linkDefinition)) {
+      const link = `[${label}]`;
+      const replacement = replacementOf(link, label, target);
+      if (replacement !== link) text = text.replace(definition, '').replaceAll(link, replacement);
+    }
+    writeFileSync(path.join(folder, page), text);
+  }
+}
+
+/**
+ * @param {string} project
+ * @param {{ destination: string, signal: AbortSignal }} options
+ */
+async function pack(project, { destination, signal }) {
+  let manifest = readManifest(project);
+  const folder = mkdtempSync(path.join(tmpdir(), 'spool-package-'));
+  try {
+    for (const name of [...manifest.files, 'README.md'])
+      cpSync(path.join(root, project, name), path.join(folder, name), { recursive: true });
+    cpSync(path.join(root, 'LICENSE'), path.join(folder, 'LICENSE'));
+    replaceOutsideLinks(folder, project);
+    if (project === 'libs/nestjs') {
+      await embedClient(folder, path.join(root, 'libs/client'));
+      manifest = withEmbeddedClient(manifest, readManifest('libs/client'));
+    }
+    writeFileSync(path.join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
+    await runQuietly('npm', ['pack', '--pack-destination', destination], { cwd: folder, signal });
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/**
+ * Builds in an empty folder, so that the checksums cover no older or foreign file of the destination.
+ *
+ * @param {{ destination: string, signal: AbortSignal, hasAll: boolean }} options
+ */
+async function packInto({ destination, signal, hasAll }) {
+  const folder = mkdtempSync(path.join(tmpdir(), 'spool-packages-'));
+  try {
+    const build = { root, version: readManifest('.').version, destination: folder, signal };
+    await Promise.all(projects.map((project) => pack(project, build)));
+    if (hasAll) await addOtherPackages(build);
+    // Node does not copy a folder onto a symbolic link.
+    cpSync(folder, realpathSync(destination), { recursive: true });
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+try {
+  const { signal } = listenForStop();
+  const { values, positionals } = parseArgs({
+    options: { all: { type: 'boolean' } },
+    allowPositionals: true,
+  });
+  const destination = path.resolve(positionals[0] ?? path.join(root, 'dist', 'packages'));
+  const hasAll = values.all === true;
+  if (hasAll) requireTools();
+  await prepareBuild(root, { signal });
+  mkdirSync(destination, { recursive: true });
+  await packInto({ destination, signal, hasAll });
+  for (const name of readdirSync(destination)) console.log(path.relative('.', path.join(destination, name)));
+} catch (error) {
+  console.error(error instanceof Error ? error.message : String(error));
+  process.exitCode = 1;
+}

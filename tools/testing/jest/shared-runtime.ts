@@ -1,0 +1,106 @@
+/**
+ * Jest's runtime for most tests (ADR 44). Node loads the test file, so that a worker loads and
+ * optimises the service and its packages once, not for each file. Jest still runs, times and reports the tests.
+ *
+ * Test files import this module as `@jest/globals`. They cannot mock modules or timers.
+ */
+import { createRequire } from 'node:module';
+import { pathToFileURL } from 'node:url';
+import { expect } from 'expect';
+import { configureGlobal } from 'fast-check';
+import { readTestSeed } from '../seed.ts';
+import { readTestServers } from '../test-run.ts';
+import { registerSourceHooks } from './source-hooks.ts';
+
+/** @typedef {typeof import('@jest/globals')} Globals */
+
+// The `expect` of a sandbox knows only the classes of that sandbox.
+export { expect };
+// Jest would not check these counts.
+for (const name of ['assertions', 'hasAssertions']) Reflect.deleteProperty(expect, name);
+
+export let { afterAll, afterEach, beforeAll, beforeEach, describe, it } =
+  /** @type {Partial<Globals>} */ ({});
+
+/** @type {object} */
+export let jest;
+const sharedHelpers = new Set(['fn', 'restoreAllMocks', 'setTimeout', 'spyOn']);
+
+// Its types describe only its CommonJS form.
+const { default: Runtime } = /** @type {{ default: typeof import('jest-runtime').default }} */ (
+  createRequire(import.meta.url)('jest-runtime')
+);
+
+/** Bounds a hang, not the speed: a replica starts in seconds on a busy machine. */
+const timeoutMs = 120_000;
+
+configureGlobal({ seed: readTestSeed() });
+
+process.setSourceMapsEnabled(true);
+registerSourceHooks();
+
+/** Jest's test runner needs these packages. It would compile them again for each file, which takes a tenth of a second. */
+const sharedPackages = new Set([
+  '@jest/expect',
+  'jest-each',
+  'jest-matcher-utils',
+  'jest-message-util',
+  'jest-snapshot',
+  'pretty-format',
+]);
+
+let fileCount = 0;
+
+export default class SharedRuntime extends Runtime {
+  /** @param {ConstructorParameters<typeof Runtime>} parameters */
+  constructor(...parameters) {
+    super(...parameters);
+    // A worker does not have Jest's options on its command line.
+    if (process.argv.some((option) => /^--watch(All)?$/.test(option)))
+      throw new Error(
+        'One process keeps its modules and would miss your changes. Watch with --maxWorkers=1.',
+      );
+    const server = readTestServers().find(({ kind }) => kind === parameters[0].globals['serverKind']);
+    Object.assign(process.env, server?.environment);
+  }
+
+  /**
+   * @override
+   * @template Module
+   * @param {string} from
+   * @param {string} [name]
+   * @returns {Module}
+   */
+  requireInternalModule(from, name) {
+    if (name === undefined || !sharedPackages.has(name)) return super.requireInternalModule(from, name);
+    return /** @type {Module} */ (createRequire(from)(name));
+  }
+
+  /**
+   * Node's own loader needs no `--experimental-vm-modules`.
+   *
+   * @override
+   * @param {string} file
+   */
+  unstable_shouldLoadAsEsm(file) {
+    return file.endsWith('.spec.ts');
+  }
+
+  /**
+   * @override
+   * @param {string} file
+   */
+  async unstable_importModule(file) {
+    /** @type {Globals} */
+    const globals = this.requireModuleOrMock(file, '@jest/globals');
+    ({ afterAll, afterEach, beforeAll, beforeEach, describe, it } = globals);
+    // The rest would act on the sandbox alone.
+    jest = Object.fromEntries(Object.entries(globals.jest).filter(([name]) => sharedHelpers.has(name)));
+    globals.jest.setTimeout(timeoutMs);
+    // Node has the source maps, and Jest has not.
+    Reflect.deleteProperty(Error, 'prepareStackTrace');
+    // One worker may run a file for each server.
+    fileCount += 1;
+    await import(`${pathToFileURL(file).href}?${fileCount}`);
+  }
+}

@@ -1,2 +1,0 @@
-/** Jest takes its global teardown from a default export. */
-export { stopServers as default } from './set-up-servers.mjs';

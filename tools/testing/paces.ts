@@ -1,0 +1,50 @@
+/**
+ * A test's pace says how often it runs. `npm test` runs the quick tests, the default of `.ci/run` adds the slow tests,
+ * and `.ci/run all` the nightly tests.
+ *
+ * A comment such as `// @slow <reason>` gives the pace of a file. A tag at the end of a title, such as `@nightly`, gives
+ * another pace to one test or `describe` block.
+ */
+import { readFileSync } from 'node:fs';
+import { pragmaOf } from './pragmas.ts';
+
+/** @typedef {typeof paces[number]} Pace */
+/** @typedef {{ name: string, children?: Entry[] }} Entry a test, or a block of tests */
+
+export const paces = /** @type {const} */ (['quick', 'slow', 'nightly']);
+
+/** @returns {Pace[]} the paces of this run of Jest, from the quickest to the slowest */
+export const readChosenPaces = () =>
+  paces.filter((pace) => process.env['SPOOL_TEST_PACE']?.split(',').includes(pace) ?? true);
+
+/** @param {string} file @returns {Pace} */
+export const paceOf = (file) =>
+  paces.find((pace) => pace !== 'quick' && pragmaOf(file, pace) !== undefined) ?? 'quick';
+
+/**
+ * Whether a file has tests of a pace. CI runs the slow integration tests on another server than the quick tests, so a
+ * file with `// @eachServer` counts as slow too.
+ *
+ * @param {string} file
+ * @param {Pace} pace
+ */
+export const hasPace = (file, pace) =>
+  paceOf(file) === pace ||
+  new RegExp(` @${pace}['"\`]`).test(readFileSync(file, 'utf8')) ||
+  (pace === 'slow' && pragmaOf(file, 'eachServer') !== undefined);
+
+/**
+ * Removes the tests that are slower than all chosen paces, and the blocks that this leaves empty. Quicker tests stay,
+ * because a test may build on the tests before it.
+ *
+ * @param {Entry} entry
+ * @param {Pace} inherited the pace of the enclosing block or file
+ * @param {readonly Pace[]} chosen
+ * @returns {boolean} whether anything is left to run
+ */
+export function dropSlowerTests(entry, inherited, chosen) {
+  const pace = paces.find((one) => entry.name.endsWith(` @${one}`)) ?? inherited;
+  if (entry.children === undefined) return chosen.some((one) => paces.indexOf(one) >= paces.indexOf(pace));
+  entry.children = entry.children.filter((child) => dropSlowerTests(child, pace, chosen));
+  return entry.children.length > 0;
+}
