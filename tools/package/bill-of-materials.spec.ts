@@ -74,9 +74,8 @@ describe('The bill of materials', () => {
     );
   });
 
-  it('lists what npm installs beside Spool on any platform', () => {
-    const { optionalDependencies } = manifestOf('node_modules/@node-rs/argon2');
-    expect(unlisted(idsOf({ ...manifestOf('.').dependencies, ...optionalDependencies }))).toEqual([]);
+  it('lists what npm installs beside Spool', () => {
+    expect(unlisted(idsOf(manifestOf('.').dependencies))).toEqual([]);
   });
 
   it('is compared with every shipped bundle by the tests above', () => {

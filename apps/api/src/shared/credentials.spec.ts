@@ -1,16 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
 import { dictionary } from '@zxcvbn-ts/language-common';
-import {
-  generatePassword,
-  hashPassword,
-  passwordMatches,
-  readSessionToken,
-  sessionCookie,
-  sessionCookieName,
-  weaknessOf,
-} from './credentials.js';
-import { startProcessorClock } from '../../test/support/timing.js';
+import { readSessionToken, sessionCookie, sessionCookieName, weaknessOf } from './credentials.js';
 
 const token = 'a'.repeat(43);
 
@@ -28,39 +19,6 @@ describe('The session cookie', () => {
     `${sessionCookieName}=${token}; ${sessionCookieName}=${'b'.repeat(43)}`,
   ])('is not in %j', (header) => {
     expect(readSessionToken(header)).toBeNull();
-  });
-});
-
-const repetitions = 5;
-
-/** The least processor time of several calls: other processes on the machine do not count. */
-const leastWorkMs = async (work: () => Promise<unknown>): Promise<number> => {
-  const times: number[] = [];
-  for (let count = 0; count < repetitions; count += 1) {
-    const usedMs = startProcessorClock();
-    await work();
-    times.push(usedMs());
-  }
-  return Math.min(...times);
-};
-
-describe('A password', () => {
-  it('matches only its own hash, and never a user without one', async () => {
-    const password = generatePassword();
-    const hash = await hashPassword(password);
-    expect(hash).toMatch(/^\$argon2id\$v=19\$m=19456,t=2,p=1\$/);
-    expect(await passwordMatches(password, hash)).toBe(true);
-    expect(await passwordMatches(`${password}x`, hash)).toBe(false);
-    expect(await passwordMatches(password, null)).toBe(false);
-  });
-
-  it('takes the same processor time to compare for an unknown user', async () => {
-    const hash = await hashPassword(generatePassword());
-    await passwordMatches('wrong', null);
-    const ofWrong = await leastWorkMs(() => passwordMatches('wrong', hash));
-    const ofUnknown = await leastWorkMs(() => passwordMatches('wrong', null));
-    expect(ofUnknown).toBeGreaterThan(ofWrong / 2);
-    expect(ofUnknown).toBeLessThan(ofWrong * 2);
   });
 });
 

@@ -1,5 +1,4 @@
 import { hash as digest, randomBytes, timingSafeEqual } from 'node:crypto';
-import { hash, verify } from '@node-rs/argon2';
 import { limits } from '@spool/contracts';
 
 /** The parts of an API key, `spool_<id>_<secret>`. */
@@ -80,27 +79,10 @@ export const signInCookie = (token: string, maxAgeSeconds: number): string =>
 /** The Set-Cookie header that clears the sign-in cookie. */
 export const endedSignInCookie = (): string => `${signInCookieName}=; Max-Age=0; ${cookieAttributes}`;
 
-/** argon2id with the parameters that OWASP recommends: 19 MiB, 2 passes, 1 lane. */
-const argonParameters = { memoryCost: 19_456, timeCost: 2, parallelism: 1 };
 const passwordBytes = 18;
-
-/** The stored hash of a password. */
-export const hashPassword = (password: string): Promise<string> => hash(password, argonParameters);
 
 /** A random password of 24 characters. */
 export const generatePassword = (): string => randomBytes(passwordBytes).toString('base64url');
-
-let unknownUserHash: Promise<string> | undefined;
-
-/**
- * Checks a password against a stored hash. For an unknown user (`storedHash` is null), it checks a dummy hash and
- * returns false, so that timing does not reveal which users exist.
- */
-export const passwordMatches = async (password: string, storedHash: string | null): Promise<boolean> => {
-  unknownUserHash ??= hashPassword(generatePassword());
-  const matches = await verify(storedHash ?? (await unknownUserHash), password);
-  return storedHash !== null && matches;
-};
 
 const productName = 'spool';
 /** A password may contain a username that is shorter than this, because such short names occur in many words. */

@@ -4,7 +4,8 @@ import { limits, type Problem } from '@spool/contracts';
 import { makeOperator, operatorPassword } from '@spool/test-bed/support/callers.js';
 import { adminPassword, setUpSpool, type TestSpool } from '@spool/test-bed/support/spool.js';
 import { Database, UrgentDatabase } from '../../src/database/database.js';
-import { generateApiKey, hashPassword, writeApiKey } from '../../src/shared/credentials.js';
+import { generateApiKey, writeApiKey } from '../../src/shared/credentials.js';
+import { hashPassword } from '../../src/shared/password-hash.js';
 import { findOperator, noteSignedIn, storePassword } from '../../src/store/access/operators.js';
 
 const spool = setUpSpool({ environment: { SPOOL_TRUSTED_PROXIES: '127.0.0.0/8' } });

@@ -11,12 +11,12 @@ import { systemAuditContext } from '../../shared/caller.js';
 import {
   generateApiKey,
   generatePassword,
-  hashPassword,
   hashSecret,
   parseApiKey,
   secretMatches,
   writeApiKey,
 } from '../../shared/credentials.js';
+import { hashPassword } from '../../shared/password-hash.js';
 import { messageOf } from '../../shared/error-message.js';
 import { findApiKey, insertApiKey } from '../../store/access/api-keys.js';
 import { recordAudit } from '../../store/access/audit-log.js';

@@ -9,7 +9,8 @@ import {
   permissionsOfRole,
   unverifiedCaller,
 } from '../../shared/caller.js';
-import { hashPassword, hashSecret, passwordMatches, weaknessOf } from '../../shared/credentials.js';
+import { hashSecret, weaknessOf } from '../../shared/credentials.js';
+import { hashPassword, passwordMatches } from '../../shared/password-hash.js';
 import { Cursors, hexValue, timeValue } from '../../shared/cursor.js';
 import { SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
