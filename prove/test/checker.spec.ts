@@ -40,10 +40,10 @@ const checkRun = (seed: number, service?: Service): HistoryCheck => {
 describe('The checker', () => {
   it(
     'explains every history of a correct service, with overlapping calls and lost responses @nightly',
-    () => {
+    async () => {
       let threads = 0;
       let undecided = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(fc.nat(), (seed) => {
           const check = checkRun(seed);
           threads += check.threads;

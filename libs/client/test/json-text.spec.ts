@@ -11,7 +11,7 @@ describe('A JsonText', () => {
     expect(() => new JsonText(text)).toThrow(/JSON/);
   });
 
-  it('is laid out and found in a task whatever its strings and keys are', () => {
+  it('is laid out and found in a task whatever its strings and keys are', async () => {
     const hostile = { payload: ['\\', '","payload":1.0}', '$&', {}], ['__proto__']: { result: [] } };
     const property = fc.property(fc.jsonValue(), (value) => {
       const [compact, pretty] = [JSON.stringify(value), JSON.stringify(value, null, 2)];
@@ -26,16 +26,16 @@ describe('A JsonText', () => {
         lease: { progress: new JsonText(text) },
       });
     });
-    fc.assert(property, { numRuns: 200, examples: [[hostile]] });
+    await fc.assert(property, { numRuns: 200, examples: [[hostile]] });
   });
 
-  it('gives a string for every number that a double cannot hold', () => {
+  it('gives a string for every number that a double cannot hold', async () => {
     const spelling = fc.stringMatching(/^-?[1-9]\d{0,17}(\.\d{1,17})?([eE][+-]?\d{1,3})?$/);
     const property = fc.property(spelling, (number) => {
       const value = findNumberTextIssue(number) === null ? Number(number) : number;
       expect(new JsonText(`[":${number}", ${number}]`).parse()).toEqual([`:${number}`, value]);
     });
-    fc.assert(property, { numRuns: 1_000 });
+    await fc.assert(property, { numRuns: 1_000 });
   });
 
   it('does not stand for a header of a push that is called result', () => {

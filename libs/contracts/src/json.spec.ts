@@ -15,10 +15,10 @@ it.each(['-0', '0.0', '19.90', '1e3', '1E3', '0.0000001', '-0.0000001', '9007199
   },
 );
 
-it('every number that looks plain is plain', () => {
+it('every number that looks plain is plain', async () => {
   const numbers = fc.stringMatching(/^-?(0|[1-9]\d{0,16})(\.0{0,8}\d{1,12})?(e-?\d)?$/);
   const property = fc.property(numbers, (number) => {
     expect(looks(number) && !isPlainNumber(number)).toBe(false);
   });
-  fc.assert(property, { numRuns: 5_000 });
+  await fc.assert(property, { numRuns: 5_000 });
 });

@@ -33,8 +33,8 @@ describe('the text of a filter', () => {
     expect(formatFilter([])).toBeUndefined();
   });
 
-  it('is parsed to the value that it was formatted from', () => {
-    assert(
+  it('is parsed to the value that it was formatted from', async () => {
+    await assert(
       property(string({ minLength: 1 }), (value) => {
         for (const key of ['', 'thread'])
           expect(parseFilter(formatFilterPart({ key, value }))).toEqual([{ key, value }]);

@@ -66,8 +66,8 @@ describe('R20: dealing', () => {
     expect(dealt.map(({ task }) => task.id)).toEqual(['0', '2', '1']);
   });
 
-  it('deals the same order for any sizes of the claims', () => {
-    fc.assert(
+  it('deals the same order for any sizes of the claims', async () => {
+    await fc.assert(
       fc.property(mixedTasks, claimSizes, (tasks, sizes) => {
         const queue = new Queue(tasks);
         expect([...sizes, Infinity].flatMap((size) => queue.claim(size))).toEqual(
@@ -77,8 +77,8 @@ describe('R20: dealing', () => {
     );
   });
 
-  it('gives keys with backlogs equal shares after every claim', () => {
-    fc.assert(
+  it('gives keys with backlogs equal shares after every claim', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 2, max: 5 }), claimSizes, (count, sizes) => {
         const keys = 'abcde'.slice(0, count).split('');
         const queue = new Queue(tasksOf(keys.map((key) => key.repeat(36)).join('')));
@@ -92,8 +92,8 @@ describe('R20: dealing', () => {
     );
   });
 
-  it('deals each task once, by priority, and in order within its key', () => {
-    fc.assert(
+  it('deals each task once, by priority, and in order within its key', async () => {
+    await fc.assert(
       fc.property(mixedTasks, (tasks) => {
         const started = new Queue(tasks).claim(Infinity);
         const inOrder = tasks.toSorted((left, right) => left.rank - right.rank);
@@ -106,8 +106,8 @@ describe('R20: dealing', () => {
     );
   });
 
-  it('alternates with tasks without a key in each priority, whatever urgent tasks come between', () => {
-    fc.assert(
+  it('alternates with tasks without a key in each priority, whatever urgent tasks come between', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.constantFrom(null, 'a', 'new'), { minLength: 8, maxLength: 8 }),
         (urgentKeys) => {
@@ -122,8 +122,8 @@ describe('R20: dealing', () => {
     );
   });
 
-  it('ends a round although each start brings a new key', () => {
-    fc.assert(
+  it('ends a round although each start brings a new key', async () => {
+    await fc.assert(
       fc.property(claimSizes, (sizes) => {
         const queue = new Queue(tasksOf(`${'a'.repeat(80)}bc`));
         const started: Task[] = [];
@@ -172,12 +172,12 @@ describe('Unread tasks', () => {
 });
 
 describe('Places', () => {
-  it('are compared by their number, and then by the UTF-8 bytes of their keys', () => {
+  it('are compared by their number, and then by the UTF-8 bytes of their keys', async () => {
     const key = fc.string({
       unit: fc.constantFrom('a', 'B', ' ', 'é', '\uFFFD', '😀', '😁', '𐀀'),
       maxLength: 3,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(key, key, (left, right) => {
         const order = comparePlaces({ place: 1, limitKey: left }, { place: 1, limitKey: right });
         expect(Math.sign(order)).toBe(Buffer.compare(Buffer.from(left), Buffer.from(right)));

@@ -202,9 +202,9 @@ describe('A breaker', () => {
 });
 
 describe('The oracle', () => {
-  it('B1: allows each state that random attempts lead to', () => {
+  it('B1: allows each state that random attempts lead to', async () => {
     const steps = fc.array(fc.tuple(fc.nat(300), fc.boolean()), { maxLength: 100, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, fc.integer({ min: 1, max: 10 }), (given, minAttempts) => {
         const strict = { ...policy, minAttempts, failureRatio: 0.75 };
         const endings: Ending[] = [];

@@ -69,13 +69,13 @@ describe('The allowance of a limit', () => {
 });
 
 describe('L2: a rate', () => {
-  it('is exceeded in no window, whenever workers call', () => {
+  it('is exceeded in no window, whenever workers call', async () => {
     const rates = fc.record({
       tasks: fc.integer({ min: 1, max: 200 }),
       perMs: fc.integer({ min: 1, max: 1_000 }),
       burst: fc.nat(20),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(rates, fc.array(fc.nat(3_000), { maxLength: 400, size: 'max' }), (given, timesMs) => {
         expect(
           violationOfRate(

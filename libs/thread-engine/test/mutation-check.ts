@@ -24,9 +24,9 @@ describe('engine and model', () => {
 
   it(
     'agree after every command of random histories',
-    () => {
+    async () => {
       const isCorrect = fc.property(history, (events) => findDisagreement(events) === null);
-      expect(fc.check(isCorrect, fixedSeed).failed).toBe(false);
+      await expect(fc.assert(isCorrect, fixedSeed)).resolves.toBeUndefined();
     },
     testTimeoutMs,
   );

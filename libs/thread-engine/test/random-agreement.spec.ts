@@ -10,8 +10,8 @@ describe.each([
 ])('%i random histories of many threads, free tasks and three kinds of queues%s', (histories) => {
   it(
     'engine and model agree after every command',
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(history, (events) => {
           expect(findDisagreement(events)).toBeNull();
         }),
@@ -23,8 +23,8 @@ describe.each([
 
   it(
     'also where most leases reserve members',
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(hotHistory, (events) => {
           expect(findDisagreement(events)).toBeNull();
         }),

@@ -284,9 +284,9 @@ describe('the search fails when', () => {
 describe('the random histories fail when', () => {
   it.each(Object.entries(everyWrongEngine))(
     '%s',
-    (_title, wrongEngine) => {
+    async (_title, wrongEngine) => {
       const isCorrect = fc.property(history, (events) => findDisagreement(events, wrongEngine) === null);
-      expect(fc.check(isCorrect, fixedSeed).failed).toBe(true);
+      await expect(fc.assert(isCorrect, fixedSeed)).rejects.toThrow('Property failed');
     },
     testTimeoutMs,
   );
@@ -303,9 +303,9 @@ describe('with lookahead', () => {
 
   it.each(Object.entries({ ...wrongLookaheadDecisions, ...wrongReservationBounds }))(
     'the random histories fail when %s',
-    (_title, wrongEngine) => {
+    async (_title, wrongEngine) => {
       const isCorrect = fc.property(hotHistory, (events) => findDisagreement(events, wrongEngine) === null);
-      expect(fc.check(isCorrect, fixedSeed).failed).toBe(true);
+      await expect(fc.assert(isCorrect, fixedSeed)).rejects.toThrow('Property failed');
     },
     testTimeoutMs,
   );

@@ -49,8 +49,9 @@ class HistoryRunner {
 
   async run(path: string | null, hasTime: () => boolean, ending: Ending): Promise<Finding[]> {
     const commands = this.clock === null ? randomHistory : steppedHistory;
-    const checked = await fc.check(
-      fc.asyncProperty(commands, (history) => {
+    const { promise: details, resolve } = Promise.withResolvers<fc.RunDetails<[RandomCommand[]]>>();
+    await fc.assert(
+      fc.property(commands, (history) => {
         if (ending.endsAtFirst && ending.hasFound) throw new FoundElsewhere();
         // The time limit of fast-check would drop the result of the history that is under way.
         if (path === null && !hasTime()) throw new fc.PreconditionFailure(true);
@@ -61,8 +62,12 @@ class HistoryRunner {
         endOnFailure: ending.endsAtFirst,
         numRuns: path === null ? 100_000 : 1,
         ...(path !== null && { path }),
+        // The default plugin would throw, and a finding needs the details of the run.
+        noDefaultPlugins: true,
+        plugins: [() => ({ onAllRunsComplete: resolve })],
       },
     );
+    const checked = await details;
     if (!checked.failed || checked.counterexamplePath === null) return [];
     if (checked.errorInstance instanceof FoundElsewhere) return [];
     ending.hasFound = true;

@@ -81,7 +81,7 @@ describe('The compact text of a payload', () => {
     expect(parseCompact(JSON.stringify(body), plain)).toEqual(body);
   });
 
-  it('agrees with the parser on random texts and on their mutations', () => {
+  it('agrees with the parser on random texts and on their mutations', async () => {
     const pieces = [
       '',
       ' ',
@@ -103,7 +103,7 @@ describe('The compact text of a payload', () => {
     ];
     const edits = fc.array(fc.tuple(fc.nat(), fc.nat(1), fc.constantFrom(...pieces)), { maxLength: 2 });
     let accepted = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.jsonValue({ stringUnit: 'binary' })),
         fc.nat(2),

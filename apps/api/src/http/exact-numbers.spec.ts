@@ -38,7 +38,7 @@ const runs = { numRuns: 1_000 };
 describe('With exact numbers', () => {
   it('every spelling survives any chunks, redaction and an edit', async () => {
     const redaction = new Redaction(['/hidden']);
-    const property = fc.asyncProperty(
+    const property = fc.property(
       spelling,
       spelling,
       text,
@@ -141,7 +141,7 @@ describe('Without exact numbers', () => {
   });
 
   it('a number is stored as digests spell it, or else refused and digested as it was sent', async () => {
-    const property = fc.asyncProperty(spelling, async (sent) => {
+    const property = fc.property(spelling, async (sent) => {
       const parsed = JSON.stringify(JSON.parse(sent));
       expect([await outcomeOf(`{"payload":${sent}}`, 'none'), withComparableNumbers(sent)]).toEqual(
         findNumberTextIssue(sent) === null ? [parsed, parsed] : [refused, sent],

@@ -17,7 +17,7 @@ describe('A sketch of durations', () => {
     expect(sketchOf([-5, 0]).toText()).toBe('2x0');
   });
 
-  it('has observed quantiles within 8 %, also after it was split, stored and joined', () => {
+  it('has observed quantiles within 8 %, also after it was split, stored and joined', async () => {
     const duration = fc
       .double({ min: 0, max: 26, noNaN: true })
       .map((power) => Math.floor(Math.exp(power)) - 1);
@@ -32,6 +32,6 @@ describe('A sketch of durations', () => {
       expect(joined.quantile(part)).toBeGreaterThanOrEqual(exact);
       expect(joined.quantile(part)).toBeLessThanOrEqual(exact * 1.08);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 });

@@ -55,7 +55,7 @@ describe.each([
       expect((await texts.tasks.get(task.id)).payload).toStrictEqual(payload);
       expect((await client.tasks.get(task.id)).payload).toBe(isRefused && !isZero ? number : Number(number));
     };
-    await fc.assert(fc.asyncProperty(spelling, check), {
+    await fc.assert(fc.property(spelling, check), {
       numRuns: 50,
       examples: edges.map((edge): [string] => [edge]),
     });
@@ -64,7 +64,7 @@ describe.each([
   it('pass through a worker with lookahead, into results and follow-ups', async () => {
     const next = `${queue}-next`;
     await client.queues.put(next);
-    const payloads = fc.sample(spelling, 20).map((number) => new JsonText(`[${number}]`));
+    const payloads = (await fc.sample(spelling, 20)).map((number) => new JsonText(`[${number}]`));
     const { tasks } = await client.tasks.enqueueBatch(
       queue,
       payloads.map((payload) => ({ payload, threadId: queue })),

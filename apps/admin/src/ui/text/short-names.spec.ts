@@ -162,13 +162,13 @@ describe('names that are shown together', () => {
     expect(shorten(['warehouse.north.\u202Eshelves.inventory.counted'])[0]).toContain('\u202E');
   });
 
-  it('fit their room, lose no character, and cut none in half', () => {
+  it('fit their room, lose no character, and cut none in half', async () => {
     const part = fc.oneof(
       fc.string({ unit: 'grapheme', maxLength: 6 }),
       fc.constantFrom('.', '-', 'live', '0042'),
     );
     const name = fc.array(part, { minLength: 1, maxLength: 12 }).map((parts) => parts.join(''));
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(name, { minLength: 1, maxLength: 5 }),
         fc.integer({ min: 1, max: 30 }),

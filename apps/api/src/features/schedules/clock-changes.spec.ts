@@ -125,7 +125,7 @@ const expressionsWithin = ({ atMs, beforeMs, afterMs }: Change): Fields[] => {
   ];
 };
 
-it('has the times of a model that walks the minutes, in every zone and at every change of its clock (R16)', () => {
+it('has the times of a model that walks the minutes, in every zone and at every change of its clock (R16)', async () => {
   let changes = 0;
   for (const [index, timeZone] of Intl.supportedValuesOf('timeZone').entries()) {
     const ofZone = changesOf(timeZone);
@@ -133,7 +133,7 @@ it('has the times of a model that walks the minutes, in every zone and at every 
     const atMs = Date.UTC(2026, 0, 15);
     const steadyMs = clockIn(timeZone)(atMs);
     const cases = ofZone.length > 0 ? ofZone : [{ atMs, beforeMs: steadyMs, afterMs: steadyMs }];
-    const samples = fc.sample(expression, { seed: seed + index, numRuns: 2 * cases.length });
+    const samples = await fc.sample(expression, { seed: seed + index, numRuns: 2 * cases.length });
     for (const [number, change] of cases.entries())
       for (const fields of [...expressionsWithin(change), ...samples.slice(2 * number, 2 * number + 2)])
         expectModel(timeZone, change, fields);

@@ -134,7 +134,7 @@ describe('A search for ready tasks', () => {
       priority: fc.constantFrom(3, 5),
       age: fc.nat(20),
     });
-    const given = fc.sample(task, { seed, numRuns: 400 });
+    const given = await fc.sample(task, { seed, numRuns: 400 });
     const queue = await here.makeQueue();
     const dayAgoMs = Date.now() - 24 * hourMs;
     const tasks = await here.enqueueBatch(queue, [
@@ -154,7 +154,7 @@ describe('A search for ready tasks', () => {
         left.id - right.id,
     );
     const requests = fc.tuple(fc.subarray(types, { minLength: 1 }), fc.integer({ min: 1, max: 150 }));
-    for (const [wanted, entries] of fc.sample(requests, { seed, numRuns: 40 })) {
+    for (const [wanted, entries] of await fc.sample(requests, { seed, numRuns: 40 })) {
       const { ids } = await search(await searchOf(queue, entries, { types: new TypeFilter(wanted) }));
       expect(ids).toEqual(idsOf(inOrder.filter(({ type }) => wanted.includes(type)).slice(0, entries)));
     }

@@ -109,6 +109,6 @@ describe('A batch with dedup keys (D6)', () => {
         first: { ...one.first, scheduledAt: '2020-01-01T00:00:00Z' },
       },
     ]);
-    await fc.assert(fc.asyncProperty(cases, compare), { seed: testSeed, numRuns: 80, examples });
+    await fc.assert(fc.property(cases, compare), { seed: testSeed, numRuns: 80, examples });
   });
 });

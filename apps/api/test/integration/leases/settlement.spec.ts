@@ -129,7 +129,10 @@ describe('An exchange', () => {
         delayMs: fc.constantFrom(0, 0, 0, 0, hourMs),
       });
       // Another seed may delay so many heads that too few steps remain.
-      const given = fc.sample(task, { numRuns: 70, seed: 1 }).map((one, payload) => ({ ...one, payload }));
+      const given = (await fc.sample(task, { numRuns: 70, seed: 1 })).map((one, payload) => ({
+        ...one,
+        payload,
+      }));
       const drain = async (step: typeof completeAndTake) => {
         const queue = await here.makeQueue({ ordering, threadScope: 'queue' });
         await here.enqueueBatch(queue, given);

@@ -162,7 +162,7 @@ describe('A file of queues and schedules', () => {
 });
 
 describe('The numbers of a schedule', () => {
-  it('keep any spelling through an export', () => {
+  it('keep any spelling through an export', async () => {
     const number = fc.stringMatching(/^-?(0|[1-9]\d{0,25})(\.\d{1,25})?([eE][+-]?\d{1,3})?$/);
     const property = fc.property(number, (text) => {
       const payload = `{"a":[${text},"${text}"],"b":${text}}`;
@@ -185,7 +185,7 @@ describe('The numbers of a schedule', () => {
       '9999999999999.99999',
       '9'.repeat(33),
     ];
-    fc.assert(property, { examples: examples.map((text): [string] => [text]) });
+    await fc.assert(property, { examples: examples.map((text): [string] => [text]) });
   });
 
   it('are exact behind aliases and merge keys, and only in the payload', () => {

@@ -26,7 +26,7 @@ it('an export keeps a member that is named like a merge key', () => {
   expect(readBack({ '<<': { a: 1 } })).toEqual({ value: { '<<': { a: 1 } } });
 });
 
-it('an export keeps any JSON', () => {
+it('an export keeps any JSON', async () => {
   const leaf = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.integer(),
@@ -36,5 +36,5 @@ it('an export keeps any JSON', () => {
   const property = fc.property(json, (value) => {
     expect(JSON.stringify(readBack(value))).toBe(JSON.stringify({ value }));
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
