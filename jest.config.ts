@@ -1,4 +1,3 @@
-// @ts-check
 import { swcOptions } from './tools/testing/jest/source-hooks.ts';
 import { generatedFolders, subjects } from './tools/testing/parts.ts';
 import { readTestServers } from './tools/testing/test-run.ts';
@@ -69,12 +68,7 @@ const ofInnodb = [
 ];
 const oneServer = eachServer.slice(0, 1);
 
-/**
- * @param {string} name
- * @param {{ kinds: string[], setup: string }} needs
- * @param {string[]} testMatch
- */
-const onServers = (name, { kinds, setup }, testMatch) =>
+const onServers = (name: string, { kinds, setup }: { kinds: string[]; setup: string }, testMatch: string[]) =>
   kinds.map((serverKind) => ({
     ...shared,
     displayName: `${name} ${serverKind}`,

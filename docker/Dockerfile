@@ -17,11 +17,9 @@ ENV NODE_ENV=production \
     SPOOL_DATA_DIR=/var/lib/spool
 WORKDIR /spool
 COPY --from=build /spool/dist/spool ./
-# The only package that is not bundled: it has a native library.
-COPY --from=build /spool/node_modules/@node-rs node_modules/@node-rs
 # OpenShift runs a container with an arbitrary user id in group 0.
 RUN install -d -o 1000 -g 0 -m 0770 /var/lib/spool \
-  && mkdir node_modules/.bin \
+  && mkdir -p node_modules/.bin \
   && ln -s /spool/apps/cli/bin/spool.js node_modules/.bin/spool \
   && ln -s /spool/apps/cli/bin/spool.js /usr/local/bin/spool
 # The user `node`. Under runAsNonRoot, Kubernetes accepts only a number.

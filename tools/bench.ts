@@ -9,12 +9,11 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { formatDocument, prepareProject } from './build/prepare.ts';
+import type { PrivateDatabase } from './private-database/database-handle.ts';
 import { startDisposableDatabase } from './private-database/disposable-database.ts';
 import { findTestServers } from './testing/find-test-servers.ts';
 import { listenForStop, runVisibly } from './system/processes.ts';
 import { startSeekdb } from './testing/seekdb/server.ts';
-
-/** @typedef {import('./private-database/disposable-database.ts').PrivateDatabase} PrivateDatabase */
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const project = path.join(root, 'bench');
@@ -26,24 +25,19 @@ const withBinaryLog = ['--log-bin=binlog', '--sync-binlog=1', '--binlog-group-co
 const withSmallChunks = ['--innodb-buffer-pool-chunk-size=16M'];
 const { side } = parseArgs({ options: { side: { type: 'string' } }, strict: false }).values;
 /** The name of a side ends with the name of its server. */
-const isNamed = (/** @type {string} */ name) =>
+const isNamed = (name: string) =>
   String(side)
     .split(',')
     .some((one) => one.endsWith(name));
-const isNeeded = (/** @type {string} */ name) => side === undefined || isNamed(name);
+const isNeeded = (name: string) => side === undefined || isNamed(name);
 const stop = listenForStop();
 const { signal } = stop;
 
 await prepareProject(root, project, { signal, hasOwnPackages: true });
 // On a disk, unlike the databases of the tests: the cost of a commit is measured.
 const directory = mkdtempSync(path.join(tmpdir(), 'spool-bench-databases-'));
-/** @type {Map<string, PrivateDatabase>} */
-const databases = new Map();
-/**
- * @param {string} name
- * @param {(place: { directory: string }) => Promise<PrivateDatabase>} startIn
- */
-const start = async (name, startIn) =>
+const databases = new Map<string, PrivateDatabase>();
+const start = async (name: string, startIn: (place: { directory: string }) => Promise<PrivateDatabase>) =>
   databases.set(name, await startIn({ directory: path.join(directory, name) }));
 try {
   for (const server of await findTestServers()) {

@@ -12,16 +12,16 @@ if (checkout === undefined || name === undefined) {
 }
 
 registerSourceHooks();
-/** @type {unknown} */
-const loaded = await import(new URL('../apps/api/test/compatibility/record.ts', import.meta.url).href);
-const { recordRelease } =
-  /** @type {{ recordRelease: (checkout: string, name: string) => Promise<string> }} */ (loaded);
+const loaded: unknown = await import(
+  new URL('../apps/api/test/compatibility/record.ts', import.meta.url).href
+);
+const { recordRelease } = loaded as { recordRelease: (checkout: string, name: string) => Promise<string> };
 console.log(`The release is recorded in ${await recordRelease(path.resolve(checkout), name)}.`);
 
-/** @type {unknown} */
-const loadedForLibraries = await import(new URL('../sdks/test/support/releases.ts', import.meta.url).href);
-const { recordLibraries } =
-  /** @type {{ recordLibraries: (checkout: string, name: string) => Promise<string> }} */ (
-    loadedForLibraries
-  );
+const loadedForLibraries: unknown = await import(
+  new URL('../sdks/test/support/releases.ts', import.meta.url).href
+);
+const { recordLibraries } = loadedForLibraries as {
+  recordLibraries: (checkout: string, name: string) => Promise<string>;
+};
 console.log(`Its libraries are recorded in ${await recordLibraries(path.resolve(checkout), name)}.`);

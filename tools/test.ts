@@ -31,6 +31,9 @@ import {
   runJest,
   runProver,
   sumParts,
+  type Context,
+  type FileResult,
+  type PartResult,
 } from './testing/test-run.ts';
 import {
   bundledPrograms,
@@ -40,10 +43,11 @@ import {
   startDatabases,
 } from './testing/test-servers.ts';
 
-/** @typedef {import('./testing/test-run.ts').Context} Context */
-/** @typedef {import('./testing/test-run.ts').FileResult} FileResult */
-/** @typedef {import('./testing/test-run.ts').PartResult} PartResult */
-/** @typedef {{ parts: Set<string>, patterns: string[], paces: readonly string[] }} Selection */
+interface Selection {
+  parts: Set<string>;
+  patterns: string[];
+  paces: readonly string[];
+}
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const testParts = ['unit', 'integration', ...Object.keys(subjects)];
@@ -84,14 +88,10 @@ const integrationServer = process.env['SPOOL_TEST_INTEGRATION_SERVER'];
 /** Without the nightly pace, the prover runs only a deliberate bug, a switchover and short faults. */
 const mainStages = ['--minutes', '0.2', '--only', 'negative-controls,switchover,short-faults'];
 
-/** @param {string} message */
-const report = (message) => console.log(message);
+const report = (message: string) => console.log(message);
 
-/**
- * @param {string[]} options the command line: nothing for the quick tests, or a part and patterns of test files
- * @returns {Selection}
- */
-function parseOptions(options) {
+/** @param options the command line: nothing for the quick tests, or a part and patterns of test files */
+function parseOptions(options: string[]): Selection {
   const { values, positionals } = parseArgs({
     args: options,
     options: { pace: { type: 'string' }, rest: { type: 'boolean', default: false } },
@@ -114,15 +114,10 @@ function parseOptions(options) {
   );
 }
 
-/** @param {Pick<Selection, 'paces'>} selection */
-const isQuick = ({ paces }) => paces.join() === 'quick';
+const isQuick = ({ paces }: Pick<Selection, 'paces'>) => paces.join() === 'quick';
 
-/**
- * Only some parts are worth a second server, and no part of `npm test` is.
- *
- * @param {Selection} selection
- */
-async function chooseServers(selection) {
+/** Only some parts are worth a second server, and no part of `npm test` is. */
+async function chooseServers(selection: Selection) {
   const found = await findTestServers();
   if (found.length === 0) throw new Error(serverAdvice);
   const absent = readRequiredKinds().filter((kind) => !found.some((server) => server.kind === kind));
@@ -131,14 +126,11 @@ async function chooseServers(selection) {
   return needsEach ? found : found.filter(({ kind }) => (integrationServer ?? kind) === kind).slice(0, 1);
 }
 
-/**
- * Runs the tests of one or several parts. The query plans come last, because they include what the other tests have sent.
- *
- * @param {Selection & { deployments: string[] }} selection
- * @param {Context} context
- * @returns {Promise<{ parts: PartResult[], files: FileResult[] }>}
- */
-async function runTests({ parts, patterns, paces, deployments }, context) {
+/** Runs the tests of one or several parts. The query plans come last, because they include what the other tests have sent. */
+async function runTests(
+  { parts, patterns, paces, deployments }: Selection & { deployments: string[] },
+  context: Context,
+): Promise<{ parts: PartResult[]; files: FileResult[] }> {
   const onServers = partsOnServers.filter((part) => part !== 'plans' && parts.has(part));
   const projects = onServers.flatMap((part) =>
     context.servers
@@ -161,12 +153,8 @@ async function runTests({ parts, patterns, paces, deployments }, context) {
   return { parts: [...tests.parts, ...plans.parts], files: [...tests.files, ...plans.files] };
 }
 
-/**
- * @template Result
- * @param {() => Promise<Result>} run
- * @param {() => Promise<unknown>} kill stops the servers, also when the run fails
- */
-async function runThenKill(run, kill) {
+/** @param kill stops the servers, also when the run fails */
+async function runThenKill<Result>(run: () => Promise<Result>, kill: () => Promise<unknown>) {
   try {
     return await run();
   } finally {
@@ -175,10 +163,10 @@ async function runThenKill(run, kill) {
 }
 
 /**
- * @param {string[]} options the command line
- * @returns {Promise<number>} the exit code
+ * @param options the command line
+ * @returns the exit code
  */
-async function test(options) {
+async function test(options: string[]): Promise<number> {
   const selection = parseOptions(options);
   const { parts } = selection;
   const stop = listenForStop();

@@ -13,13 +13,15 @@ import { rolldown } from 'rolldown';
 import { recordPackages } from '../package/bundled-packages.ts';
 import { licenceNotices } from '../package/licence-notices.ts';
 
-/** @typedef {{ exports: Record<string, { '@spool/source'?: string }>, devDependencies?: Record<string, string> }} Manifest */
+interface Manifest {
+  exports: Record<string, { '@spool/source'?: string }>;
+  devDependencies?: Record<string, string>;
+}
 
 const packages = fileURLToPath(new URL('../../node_modules', import.meta.url));
 const folders = { esm: 'dist', cjs: 'dist/cjs' };
 
-/** @returns {Manifest} */
-const readManifest = () => /** @type {Manifest} */ (JSON.parse(readFileSync('package.json', 'utf8')));
+const readManifest = (): Manifest => JSON.parse(readFileSync('package.json', 'utf8')) as Manifest;
 
 const manifest = readManifest();
 const bundled = Object.keys(manifest.devDependencies ?? {});
@@ -28,10 +30,9 @@ const included = bundled.filter((name) => name.startsWith('@spool/'));
 /**
  * The declarations below a folder. Their imports of included workspaces become relative.
  *
- * @param {string} folder
- * @param {string} target their folder within the output
+ * @param target their folder within the output
  */
-function readDeclarations(folder, target) {
+function readDeclarations(folder: string, target: string) {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
     name.endsWith('.d.ts'),
   );

@@ -6,10 +6,9 @@
  */
 import { mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { transform } from '@swc/core';
+import { transform, type Options } from '@swc/core';
 
-/** @type {import('@swc/core').Options} */
-const swcOptions = {
+const swcOptions: Options = {
   swcrc: false,
   configFile: false,
   sourceMaps: true,
@@ -22,29 +21,25 @@ const swcOptions = {
   },
 };
 
-/** @param {string} folder */
-async function listFiles(folder) {
+async function listFiles(folder: string) {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   return entries
     .filter((entry) => entry.isFile())
-    .map((entry) => path.relative(folder, path.join(entry.parentPath ?? entry.path, entry.name)));
+    .map((entry) => path.relative(folder, path.join(entry.parentPath, entry.name)));
 }
 
-/** @param {string} file */
-const isSpec = (file) => /\.spec\.tsx?$/.test(file);
+const isSpec = (file: string) => /\.spec\.tsx?$/.test(file);
 
-/** @param {string} file */
-const isDeclaration = (file) => /\.d\.[mc]?ts$/.test(file);
+const isDeclaration = (file: string) => /\.d\.[mc]?ts$/.test(file);
 
 /**
  * Compiles or copies one file of `src`.
  *
- * @param {string} source
- * @param {string} output the folder `dist`
- * @param {string} file relative to both
- * @returns {Promise<string[]>} the files written, relative to `dist`
+ * @param output the folder `dist`
+ * @param file relative to both
+ * @returns the files written, relative to `dist`
  */
-async function emit(source, output, file) {
+async function emit(source: string, output: string, file: string): Promise<string[]> {
   const from = path.join(source, file);
   await mkdir(path.dirname(path.join(output, file)), { recursive: true });
   if (!file.endsWith('.ts')) {
@@ -64,8 +59,7 @@ async function emit(source, output, file) {
   return [target, `${target}.map`];
 }
 
-/** @param {string} project */
-async function compile(project) {
+async function compile(project: string) {
   const source = path.join(project, 'src');
   const output = path.join(project, 'dist');
   const files = (await listFiles(source)).filter((file) => !isSpec(file) && !isDeclaration(file));

@@ -4,13 +4,24 @@ import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync
 import path from 'node:path';
 import { runQuietly, withExclusiveLock } from '../system/processes.ts';
 
-/** @typedef {{ signal: AbortSignal }} Options */
-/** @typedef {Options & { projects?: string[] }} BuildOptions `projects`: only these, and what they depend on */
+interface Options {
+  signal: AbortSignal;
+}
 
-/**
- * @typedef {{ version?: string, integrity?: string, link?: boolean, optional?: boolean, devOptional?: boolean }} LockedPackage
- * @typedef {{ packages?: Record<string, LockedPackage> }} Lockfile
- */
+/** `projects`: only these, and what they depend on. */
+type BuildOptions = Options & { projects?: string[] };
+
+interface LockedPackage {
+  version?: string;
+  integrity?: string;
+  link?: boolean;
+  optional?: boolean;
+  devOptional?: boolean;
+}
+
+interface Lockfile {
+  packages?: Record<string, LockedPackage>;
+}
 
 const sourceRoots = [
   'apps',
@@ -28,11 +39,9 @@ const unbuiltFolders = new Set(['node_modules', 'dist', 'test', 'support', '.dat
 /**
  * Runs `action` while no other process prepares the same clone.
  *
- * @param {string} root the repository
- * @param {() => Promise<void>} action
- * @param {Options} options
+ * @param root the repository
  */
-function whileAlone(root, action, { signal }) {
+function whileAlone(root: string, action: () => Promise<void>, { signal }: Options) {
   const onWait = () => console.log('Another process prepares packages and build: waiting for it');
   return withExclusiveLock(path.join(root, '.data', 'preparation.lock'), action, { signal, onWait });
 }
@@ -40,20 +49,18 @@ function whileAlone(root, action, { signal }) {
 /**
  * Installs missing packages.
  *
- * @param {string} root the repository
- * @param {Options} options
+ * @param root the repository
  */
-export function preparePackages(root, options) {
+export function preparePackages(root: string, options: Options) {
   return whileAlone(root, () => ensurePackages(root, options), options);
 }
 
 /**
  * Installs missing packages and builds everything that has changed.
  *
- * @param {string} root the repository
- * @param {BuildOptions} options
+ * @param root the repository
  */
-export function prepareBuild(root, options) {
+export function prepareBuild(root: string, options: BuildOptions) {
   const prepare = async () => {
     await ensurePackages(root, options);
     await ensureBuild(root, options);
@@ -64,13 +71,15 @@ export function prepareBuild(root, options) {
 /**
  * Prepares the build and one project that it leaves out, such as the benchmark.
  *
- * @param {string} root the repository
- * @param {string} project the project's folder
- * @param {Options & { hasOwnPackages: boolean }} options
+ * @param root the repository
+ * @param project the project's folder
  */
-export function prepareProject(root, project, { signal, hasOwnPackages }) {
-  const run = (/** @type {string} */ program, /** @type {string[]} */ options) =>
-    runQuietly(program, options, { cwd: root, signal });
+export function prepareProject(
+  root: string,
+  project: string,
+  { signal, hasOwnPackages }: Options & { hasOwnPackages: boolean },
+) {
+  const run = (program: string, options: string[]) => runQuietly(program, options, { cwd: root, signal });
   const prepare = async () => {
     await ensurePackages(root, { signal });
     await ensureBuild(root, { signal });
@@ -87,11 +96,10 @@ export function prepareProject(root, project, { signal, hasOwnPackages }) {
 /**
  * Formats a document that a program has written.
  *
- * @param {string} root the repository
- * @param {string} document its path in the repository
- * @param {AbortSignal} signal
+ * @param root the repository
+ * @param document its path in the repository
  */
-export async function formatDocument(root, document, signal) {
+export async function formatDocument(root: string, document: string, signal: AbortSignal) {
   if (signal.aborted || !existsSync(path.join(root, document))) return;
   await runQuietly(path.join(root, 'node_modules', '.bin', 'oxfmt'), [document], { cwd: root, signal });
 }
@@ -99,11 +107,8 @@ export async function formatDocument(root, document, signal) {
 /**
  * Whether npm's record of the installed packages contains all that the lockfile names. Optional packages do not count:
  * they depend on the machine.
- *
- * @param {Lockfile} wanted
- * @param {Lockfile} installed
  */
-export function isInstalled(wanted, installed) {
+export function isInstalled(wanted: Lockfile, installed: Lockfile) {
   return Object.entries(wanted.packages ?? {}).every(([location, entry]) => {
     if (!location.includes('node_modules/') || entry.optional || entry.devOptional) return true;
     const found = installed.packages?.[location];
@@ -111,17 +116,12 @@ export function isInstalled(wanted, installed) {
   });
 }
 
-/** @param {string} file @returns {Lockfile} */
-const readLockfile = (file) => /** @type {Lockfile} */ (JSON.parse(readFileSync(file, 'utf8')));
+const readLockfile = (file: string): Lockfile => JSON.parse(readFileSync(file, 'utf8')) as Lockfile;
 
-/** @param {number} startedAt */
-const secondsSince = (startedAt) => Math.round((performance.now() - startedAt) / 1000);
+const secondsSince = (startedAt: number) => Math.round((performance.now() - startedAt) / 1000);
 
-/**
- * @param {string} folder a folder with a lockfile
- * @param {Options} options
- */
-async function ensurePackages(folder, { signal }) {
+/** @param folder a folder with a lockfile */
+async function ensurePackages(folder: string, { signal }: Options) {
   const installed = path.join(folder, 'node_modules', '.package-lock.json');
   const wanted = readLockfile(path.join(folder, 'package-lock.json'));
   if (existsSync(installed) && isInstalled(wanted, readLockfile(installed))) return;
@@ -132,11 +132,8 @@ async function ensurePackages(folder, { signal }) {
   console.log(`Packages: installed in ${secondsSince(startedAt)} s`);
 }
 
-/**
- * @param {string} root the repository
- * @param {BuildOptions} options
- */
-async function ensureBuild(root, { signal, projects }) {
+/** @param root the repository */
+async function ensureBuild(root: string, { signal, projects }: BuildOptions) {
   // In node_modules, so that newly installed packages cause a new build.
   const record = path.join(root, 'node_modules', '.cache', 'spool-build');
   const sources = hashSources(root);
@@ -158,12 +155,10 @@ async function ensureBuild(root, { signal, projects }) {
 /**
  * Adds the remedy to a failure that the place of the repository has caused.
  *
- * @param {unknown} error
- * @param {string} root the repository
+ * @param root the repository
  */
-export function explainBuildFailure(error, root) {
-  const explain = (/** @type {string} */ advice) =>
-    new Error(`${String(error)}\n${advice}`, { cause: error });
+export function explainBuildFailure(error: unknown, root: string) {
+  const explain = (advice: string) => new Error(`${String(error)}\n${advice}`, { cause: error });
   // Nx obeys the `.gitignore` of every folder above an unpacked archive. A home folder whose settings are kept in git
   // often ignores `*`, and Nx then crashes on a workspace without files.
   if (String(error).includes("(reading 'allWorkspaceFiles')"))
@@ -176,8 +171,7 @@ export function explainBuildFailure(error, root) {
   return error;
 }
 
-/** @param {string} root */
-function hashSources(root) {
+function hashSources(root: string) {
   const hash = createHash('sha256');
   for (const sourceRoot of sourceRoots) {
     const location = path.join(root, sourceRoot);
@@ -188,11 +182,8 @@ function hashSources(root) {
   return hash.digest('hex');
 }
 
-/**
- * @param {string} folder
- * @returns {string[]} the files below it that a build may read
- */
-function listSources(folder) {
+/** @returns the files below it that a build may read */
+function listSources(folder: string): string[] {
   if (!existsSync(folder)) return [];
   const entries = readdirSync(folder, { withFileTypes: true });
   return entries

@@ -4,10 +4,8 @@ import path from 'node:path';
 /**
  * Kinds of file, each with the text in front of Spool's own version. A search for the number would also find other
  * packages, and sentences about an earlier release.
- *
- * @type {readonly (readonly [files: RegExp, before: RegExp])[]}
  */
-const places = [
+const places: readonly (readonly [files: RegExp, before: RegExp])[] = [
   [
     /package(-lock)?\.json$/,
     /"name": "(?:spool|@spool\/[\w-]+|spool-[\w-]+)",\s+"version": "|"@spool\/[\w-]+": "/,
@@ -18,26 +16,16 @@ const places = [
   [/^docker\/helm\/spool\/(Chart|values)\.yaml$/, /^(?:version: |appVersion: '| {2}tag: ')/],
 ];
 
-/**
- * @param {string} root
- * @param {string} folder
- * @returns {string[]}
- */
-const sourcesIn = (root, folder) =>
+const sourcesIn = (root: string, folder: string): string[] =>
   readdirSync(path.join(root, folder), { withFileTypes: true })
     .filter(({ name }) => !/^(\..*|node_modules|dist|target|releases)$/.test(name))
     .flatMap((entry) =>
       entry.isDirectory() ? sourcesIn(root, `${folder}${entry.name}/`) : [folder + entry.name],
     );
 
-/**
- * @param {string} root
- * @param {string} version
- * @returns {Map<string, string>} the new text of each file that has another version
- */
-export function changesForVersion(root, version) {
-  /** @type {Map<string, string>} */
-  const changes = new Map();
+/** @returns the new text of each file that has another version */
+export function changesForVersion(root: string, version: string): Map<string, string> {
+  const changes = new Map<string, string>();
   for (const file of sourcesIn(root, '')) {
     const befores = places.filter(([files]) => files.test(file)).map(([, before]) => before.source);
     if (befores.length === 0) continue;

@@ -5,7 +5,12 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-/** @typedef {{ regex?: string, group?: string[], importNames?: string[], message: string }} Pattern */
+interface Pattern {
+  regex?: string;
+  group?: string[];
+  importNames?: string[];
+  message: string;
+}
 
 export const importRulesFile = '.oxlintrc.imports.json';
 const root = new URL('../../', import.meta.url);
@@ -39,8 +44,7 @@ const featuresOfConsole = [
 ];
 const layersOfConsole = ['app', 'pages', 'features', 'api', 'ui'];
 
-/** @param {string} folder */
-const foldersIn = (folder) =>
+const foldersIn = (folder: string) =>
   readdirSync(new URL(folder, root), { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => name)
@@ -48,8 +52,7 @@ const foldersIn = (folder) =>
 
 const features = foldersIn(`${api}/features`);
 
-/** @param {string[]} folders */
-const upTo = (folders) => `^(\\.\\./)+(${folders.join('|')})/`;
+const upTo = (folders: string[]) => `^(\\.\\./)+(${folders.join('|')})/`;
 
 const otherProjects = {
   regex: upTo(['apps', 'libs', 'tools', 'bench', 'prove']),
@@ -70,8 +73,7 @@ const drivers = {
   message: 'Only store/ and database/ speak to the database.',
 };
 
-/** @type {Record<string, Pattern>} */
-const patternOfLayer = {
+const patternOfLayer: Record<string, Pattern> = {
   features: {
     regex: `${upTo([...features, 'features'])}|^\\.\\./[^./]+/`,
     message: 'Features do not import each other: they meet in core and store.',
@@ -83,25 +85,15 @@ const patternOfLayer = {
   },
 };
 
-/**
- * An override replaces the patterns of those before it, so each has all the patterns of its files.
- *
- * @param {string[]} files
- * @param {Pattern[]} patterns
- */
-const restrict = (files, ...patterns) => ({
+/** An override replaces the patterns of those before it, so each has all the patterns of its files. */
+const restrict = (files: string[], ...patterns: Pattern[]) => ({
   files,
   rules: { 'no-restricted-imports': ['error', { patterns: [otherProjects, ...patterns] }] },
 });
 
-/** @param {string[]} files */
-const exempt = (files) => ({ files, rules: { 'no-restricted-imports': 'off' } });
+const exempt = (files: string[]) => ({ files, rules: { 'no-restricted-imports': 'off' } });
 
-/**
- * @param {string[]} folders
- * @param {string[]} above
- */
-const restrictLayer = (folders, above) => {
+const restrictLayer = (folders: string[], above: string[]) => {
   const verb =
     folders.length === 1 ? 'imports only the layers below it' : 'import only the layers below them';
   const upwards = { regex: upTo(above), message: `${folders.join(' and ')} ${verb} (ARCHITECTURE.md).` };
@@ -122,12 +114,8 @@ const layerOverrides = layers.flatMap((folders, index) => {
   return [restrictLayer(folders, above), ...inner];
 });
 
-/**
- * Refuses every package but these. As in `.gitignore`, a scope must be allowed before its packages.
- *
- * @param {string[]} packages
- */
-const allBut = (...packages) => [
+/** Refuses every package but these. As in `.gitignore`, a scope must be allowed before its packages. */
+const allBut = (...packages: string[]) => [
   '**',
   ...['.', './**', '..', '../**', ...packages].map((name) => `!${name}`),
 ];
@@ -135,8 +123,7 @@ const allBut = (...packages) => [
 const spoolButClient = ['@spool/*', '!@spool/contracts', '!@spool/client'];
 const mysql = ['mysql2', 'mysql2/**'];
 
-/** @param {string[]} refusedDrivers */
-const cliPackages = (...refusedDrivers) => ({
+const cliPackages = (...refusedDrivers: string[]) => ({
   group: [...spoolButClient, '!@spool/launcher', 'typeorm', ...refusedDrivers, '@nestjs/*', 'fastify'],
   message: 'The command line imports contracts and client, and nothing of the server.',
 });
@@ -151,17 +138,12 @@ const mutations = {
   message: 'Use useAction or useChange: they report the result even when the component is unmounted.',
 };
 
-/** @param {string} layer */
-const upFromConsole = (layer) => ({
+const upFromConsole = (layer: string) => ({
   regex: upTo(layersOfConsole.slice(0, layersOfConsole.indexOf(layer))),
   message: `${layer} imports only the layers below it (ARCHITECTURE.md).`,
 });
 
-/**
- * @param {string[]} folders
- * @param {Pattern[]} patterns
- */
-const restrictConsole = (folders, ...patterns) =>
+const restrictConsole = (folders: string[], ...patterns: Pattern[]) =>
   restrict(
     folders.map((folder) => `${admin}/${folder}/**`),
     consolePackages,

@@ -1,11 +1,17 @@
-/**
- * `npm run licences`: checks that every package in package-lock.json has an allowed licence.
- *
- * @typedef {{ license?: string, dev?: boolean, link?: boolean, version?: string }} LockedPackage
- * @typedef {{ packages: Record<string, LockedPackage> }} Lock
- */
+/** `npm run licences`: checks that every package in package-lock.json has an allowed licence. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+
+interface LockedPackage {
+  license?: string;
+  dev?: boolean;
+  link?: boolean;
+  version?: string;
+}
+
+interface Lock {
+  packages: Record<string, LockedPackage>;
+}
 
 /** Licences of packages that Spool distributes in its image or that users of its packages install. */
 const distributable = new Set([
@@ -26,21 +32,14 @@ const forDevelopment = new Set([...distributable, 'CC-BY-4.0', 'MPL-2.0', 'Pytho
 
 const nested = /^\((.*)\)$/;
 
-/**
- * @param {string} expression an SPDX expression with OR and AND; parentheses around the whole only
- * @param {ReadonlySet<string>} allowed
- * @returns {boolean}
- */
-export function isAllowed(expression, allowed) {
+/** @param expression an SPDX expression with OR and AND; parentheses around the whole only */
+export function isAllowed(expression: string, allowed: ReadonlySet<string>): boolean {
   const bare = nested.exec(expression)?.[1] ?? expression;
   return bare.split(' OR ').some((choice) => choice.split(' AND ').every((name) => allowed.has(name)));
 }
 
-/**
- * @param {Lock} lock
- * @returns {string[]} one line for each package whose licence is not allowed or missing
- */
-export function refusedLicences({ packages }) {
+/** @returns one line for each package whose licence is not allowed or missing */
+export function refusedLicences({ packages }: Lock): string[] {
   return Object.entries(packages).flatMap(([place, { license, dev, link, version }]) => {
     const [, name] = /.*node_modules\/(.+)$/.exec(place) ?? [];
     if (name === undefined || link === true) return [];
@@ -51,7 +50,7 @@ export function refusedLicences({ packages }) {
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const text = readFileSync(new URL('../../package-lock.json', import.meta.url), 'utf8');
-  const refused = refusedLicences(/** @type {Lock} */ (JSON.parse(text)));
+  const refused = refusedLicences(JSON.parse(text) as Lock);
   for (const line of refused) console.error(line);
   console.log(refused.length === 0 ? 'Every licence is allowed.' : `${refused.length} are not allowed.`);
   process.exitCode = refused.length === 0 ? 0 : 1;

@@ -1,4 +1,4 @@
-import { read } from './support.js';
+import { read } from './support.ts';
 
 export const chart = 'docker/helm/spool';
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { at, documentedSettings, read, runnerOf } from './support.js';
+import { at, documentedSettings, read, runnerOf } from './support.ts';
 
 const compose = runnerOf('compose');
 const password = String.raw`p@ss/w:o?r#d 100% it's "\n" $HOME`;

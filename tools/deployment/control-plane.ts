@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { findFreePort } from '@spool/test-bed/replica.js';
+import { findFreePort } from '../system/free-port.ts';
 
 const startTimeoutMs = 100_000;
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { parseAllDocuments } from 'yaml';
-import { chart, everything, examples } from './chart-values.js';
-import { runnerOf } from './support.js';
+import { chart, everything, examples } from './chart-values.ts';
+import { runnerOf } from './support.ts';
 
 const helm = runnerOf('helm');
 

@@ -11,8 +11,8 @@ import {
   releasedChart,
   releasedValues,
   serverValues,
-} from './chart-values.js';
-import { at, documentedSettings, read, runnerOf } from './support.js';
+} from './chart-values.ts';
+import { at, documentedSettings, read, runnerOf } from './support.ts';
 
 const helm = runnerOf('helm');
 const workloads = ['Deployment', 'Job'];

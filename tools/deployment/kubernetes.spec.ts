@@ -4,9 +4,9 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { eventually } from '@spool/test-bed/support/eventually.js';
 import { installKubernetes } from '../testing/servers/install-conda.ts';
-import { chart, everything, examples, releasedChart, releasedValues } from './chart-values.js';
-import { ControlPlane } from './control-plane.js';
-import { at } from './support.js';
+import { chart, everything, examples, releasedChart, releasedValues } from './chart-values.ts';
+import { ControlPlane } from './control-plane.ts';
+import { at } from './support.ts';
 
 /** Only makes the kind known. The schema of its `spec` comes with the Prometheus operator. */
 const monitorDefinition = `

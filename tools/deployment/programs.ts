@@ -1,7 +1,7 @@
 /** Finds the programs that read the chart, the Compose files and the workflow. None needs a cluster or a Docker engine. */
 import { spawnSync } from 'node:child_process';
 
-/** @typedef {import('./programs.d.mts').DeploymentProgram} DeploymentProgram */
+export type DeploymentProgram = 'helm' | 'compose' | 'workflow';
 
 const programs = {
   helm: { title: 'Helm', variable: 'SPOOL_TEST_HELM', commands: [['helm']] },
@@ -13,26 +13,17 @@ const programs = {
   workflow: { title: 'actionlint', variable: 'SPOOL_TEST_ACTIONLINT', commands: [['actionlint']] },
 };
 
-/** @type {DeploymentProgram[]} */
-const names = ['helm', 'compose', 'workflow'];
+const names: DeploymentProgram[] = ['helm', 'compose', 'workflow'];
 
-/**
- * Helm 2, Compose 1 and podman-compose answer to the same names, and lack options that the tests use.
- *
- * @param {DeploymentProgram} name
- * @param {string[]} command
- */
-function isSuitable(name, [program = '', ...options]) {
+/** Helm 2, Compose 1 and podman-compose answer to the same names, and lack options that the tests use. */
+function isSuitable(name: DeploymentProgram, [program = '', ...options]: string[]) {
   if (name === 'workflow') return spawnSync(program, ['-version']).status === 0;
   const { status, stdout } = spawnSync(program, [...options, 'version'], { encoding: 'utf8' });
   return status === 0 && /^(version\.BuildInfo|Docker Compose version)/.test(stdout);
 }
 
-/**
- * @param {DeploymentProgram} name
- * @returns {string[] | undefined}
- */
-export function findCommand(name) {
+/** The program and its first options; undefined when it is not installed. Throws when its variable names a wrong one. */
+export function findCommand(name: DeploymentProgram): string[] | undefined {
   const { title, variable, commands } = programs[name];
   const given = process.env[variable] ?? '';
   if (given === '') return commands.find((command) => isSuitable(name, command));
@@ -42,8 +33,8 @@ export function findCommand(name) {
 
 export const findDeploymentPrograms = () => names.filter((name) => findCommand(name) !== undefined);
 
-/** @param {DeploymentProgram[]} found */
-export const describeDeploymentCoverage = (found) =>
+/** A line for each program: whether the run covers it, and otherwise how to cover it. */
+export const describeDeploymentCoverage = (found: DeploymentProgram[]) =>
   names
     .map((name) => {
       const { title, variable } = programs[name];

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
 import { parse } from 'yaml';
-import { at, read, runnerOf } from './support.js';
+import { at, read, runnerOf } from './support.ts';
 
 const actionlint = runnerOf('workflow');
 const workflow = read('.github/workflows/ci.yaml');

@@ -19,12 +19,7 @@ const host = '127.0.0.1';
 /** An editor may save several files at once. */
 const settleMs = 50;
 
-/**
- * @param {NodeJS.ProcessEnv} environment
- * @param {string} port
- * @param {AbortSignal} signal
- */
-async function serve(environment, port, signal) {
+async function serve(environment: NodeJS.ProcessEnv, port: string, signal: AbortSignal) {
   // A fresh clone has no packages when this file loads.
   const [vite, { createService }] = await Promise.all([import('vite'), import('./service.ts')]);
   const servicePort = await findFreePort();
@@ -46,8 +41,7 @@ async function serve(environment, port, signal) {
     if (!ownListeners.includes(listener)) process.off('SIGTERM', listener);
   const settings = { HOST: host, PORT: String(servicePort), SPOOL_PUBLIC_URL: `http://${host}:${port}` };
   const service = createService({ ...environment, ...settings }, port);
-  /** @type {NodeJS.Timeout | undefined} */
-  let timer;
+  let timer: NodeJS.Timeout | undefined;
   try {
     await front.listen();
     front.watcher.add(sources).on('all', (_event, file) => {

@@ -1,14 +1,12 @@
 /** Runs the service from its sources, and replaces its process on request. */
-import { fork } from 'node:child_process';
+import { fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { transform } from '@swc/core';
-import { rolldown } from 'rolldown';
+import { transform, type Output } from '@swc/core';
+import { rolldown, type Plugin } from 'rolldown';
 import { swcOptions } from '../testing/jest/source-hooks.ts';
-
-/** @typedef {import('node:child_process').ChildProcess} ChildProcess */
 
 const api = fileURLToPath(new URL('../../apps/api', import.meta.url));
 const endWithParent = new URL('../launcher/end-with-parent.ts', import.meta.url).href;
@@ -16,11 +14,9 @@ const killAfterMs = 1_000;
 /** The next standby would take processor time from the start. */
 const standbyDelayMs = 2_000;
 
-/** @type {Map<string, { source: string, output: import('@swc/core').Output }>} */
-const compiled = new Map();
+const compiled = new Map<string, { source: string; output: Output }>();
 
-/** @type {import('rolldown').Plugin} */
-const compile = {
+const compile: Plugin = {
   name: 'compile',
   async transform(source, filename) {
     if (!filename.endsWith('.ts')) return null;
@@ -34,12 +30,8 @@ const compile = {
   },
 };
 
-/**
- * Writes the workspace's code as `main.mjs`, and its imports of packages as `packages.mjs`.
- *
- * @param {string} dir
- */
-async function build(dir) {
+/** Writes the workspace's code as `main.mjs`, and its imports of packages as `packages.mjs`. */
+async function build(dir: string) {
   const bundle = await rolldown({
     input: path.join(api, 'src', 'main.ts'),
     platform: 'node',
@@ -58,22 +50,18 @@ async function build(dir) {
   }
 }
 
-/** @param {ChildProcess | undefined} child */
-async function end(child) {
+async function end(child: ChildProcess | undefined) {
   if (child === undefined || !child.kill('SIGTERM')) return;
   const timer = setTimeout(() => child.kill('SIGKILL'), killAfterMs);
   await once(child, 'exit');
   clearTimeout(timer);
 }
 
-/**
- * @param {NodeJS.ProcessEnv} env
- * @param {string} name keeps the files of several loops apart
- */
-export function createService(env, name) {
+/** @param name keeps the files of several loops apart */
+export function createService(env: NodeJS.ProcessEnv, name: string) {
   // From here the bundle finds the packages of the API.
   const dir = path.join(api, 'node_modules', '.cache', `dev-${name}`);
-  const addressOf = (/** @type {string} */ file) => pathToFileURL(path.join(dir, file)).href;
+  const addressOf = (file: string) => pathToFileURL(path.join(dir, file)).href;
   const execArgv = ['--enable-source-maps', '--import', endWithParent];
   const startStandby = () =>
     fork(new URL('standby.ts', import.meta.url), [addressOf('packages.mjs')], {
@@ -81,12 +69,9 @@ export function createService(env, name) {
       execArgv,
       detached: true,
     }).on('error', (error) => console.error(error.message));
-  /** @type {ChildProcess | undefined} */
-  let running;
-  /** @type {ChildProcess | undefined} */
-  let standby;
-  /** @type {NodeJS.Timeout | undefined} */
-  let timer;
+  let running: ChildProcess | undefined;
+  let standby: ChildProcess | undefined;
+  let timer: NodeJS.Timeout | undefined;
   let last = Promise.resolve();
 
   const replace = async () => {

@@ -11,18 +11,18 @@ const defaultShutdownTimeoutMs = 15_000;
 const interrupted = 130;
 const endWithParent = import.meta.resolve('@spool/launcher/end-with-parent');
 
-/** @param {string} name */
-const fileOf = (name) => fileURLToPath(new URL(`../../apps/api/dist/${name}.js`, import.meta.url));
+const fileOf = (name: string) => fileURLToPath(new URL(`../../apps/api/dist/${name}.js`, import.meta.url));
 
 /**
  * Runs a program for operators, such as `check`, on this terminal.
  *
- * @param {string} name
- * @param {string[]} options
- * @param {{ environment: NodeJS.ProcessEnv, signal: AbortSignal }} context
- * @returns {Promise<number>} its exit code
+ * @returns its exit code
  */
-export async function runProgram(name, options, { environment, signal }) {
+export async function runProgram(
+  name: string,
+  options: string[],
+  { environment, signal }: { environment: NodeJS.ProcessEnv; signal: AbortSignal },
+): Promise<number> {
   if (signal.aborted) return interrupted;
   const child = spawn(process.execPath, ['--', fileOf(name), ...options], {
     env: environment,
@@ -36,11 +36,9 @@ export async function runProgram(name, options, { environment, signal }) {
 /**
  * Runs the API until it ends or `signal` stops it.
  *
- * @param {NodeJS.ProcessEnv} environment
- * @param {AbortSignal} signal
- * @returns {Promise<number>} its exit code; 128 plus the number of the signal that ended it
+ * @returns its exit code; 128 plus the number of the signal that ended it
  */
-export function runApi(environment, signal) {
+export function runApi(environment: NodeJS.ProcessEnv, signal: AbortSignal): Promise<number> {
   const stopTimeoutMs =
     stopMarginMs +
     (Number(environment['SPOOL_DRAIN_DELAY_MS']) || 0) +
@@ -56,8 +54,7 @@ export function runApi(environment, signal) {
         stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
       },
     );
-    /** @type {NodeJS.Timeout | undefined} */
-    let killTimer;
+    let killTimer: NodeJS.Timeout | undefined;
     const stop = () => {
       child.kill('SIGTERM');
       killTimer = setTimeout(() => {
@@ -80,26 +77,19 @@ export function runApi(environment, signal) {
  * Checks whether the API will be able to listen, before anything is started. The API itself reports an invalid port,
  * with all other issues of its settings.
  *
- * @param {string} host
- * @param {string} portText
- * @returns {Promise<string | undefined>} the problem and what to do about it
+ * @returns the problem and what to do about it
  */
-export function findPortProblem(host, portText) {
+export function findPortProblem(host: string, portText: string): Promise<string | undefined> {
   const port = Number(portText);
   if (!Number.isInteger(port) || port < 1 || port > 65_535) return Promise.resolve(undefined);
   return new Promise((resolve) => {
     const probe = createServer();
-    probe.once('error', (/** @type {NodeJS.ErrnoException} */ error) => resolve(describe(error, host, port)));
+    probe.once('error', (error: NodeJS.ErrnoException) => resolve(describe(error, host, port)));
     probe.listen({ host, port, exclusive: true }, () => probe.close(() => resolve(undefined)));
   });
 }
 
-/**
- * @param {NodeJS.ErrnoException} error
- * @param {string} host
- * @param {number} port
- */
-function describe(error, host, port) {
+function describe(error: NodeJS.ErrnoException, host: string, port: number) {
   switch (error.code) {
     case 'EADDRINUSE':
       return (

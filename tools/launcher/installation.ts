@@ -4,31 +4,29 @@ import path from 'node:path';
 import { usePrivateDatabase } from '../private-database/private-database.ts';
 import { findSocketProblem } from '../private-database/server-socket.ts';
 
-/**
- * @typedef {object} Installation
- * @property {string} directory the folder from which relative paths count
- * @property {NodeJS.ProcessEnv} environment with the settings of its file
- *
- * @typedef {{ environment: NodeJS.ProcessEnv, release: () => Promise<void> }} OpenInstallation
- */
+export interface Installation {
+  /** The folder from which relative paths count. */
+  directory: string;
+  /** With the settings of its file. */
+  environment: NodeJS.ProcessEnv;
+}
 
-/** @param {Installation} installation */
-const dataDirectoryOf = ({ directory, environment }) =>
+interface OpenInstallation {
+  environment: NodeJS.ProcessEnv;
+  release: () => Promise<void>;
+}
+
+const dataDirectoryOf = ({ directory, environment }: Installation) =>
   path.resolve(directory, environment['SPOOL_DATA_DIR'] || '.data');
 
-/** @param {Installation} installation */
-export const namesDatabase = ({ environment }) =>
+export const namesDatabase = ({ environment }: Installation) =>
   Boolean(environment['DATABASE_URL'] || environment['DATABASE_URL_FILE']);
 
-/** @param {Installation} installation */
-export const hasPrivateDatabase = (installation) =>
+export const hasPrivateDatabase = (installation: Installation) =>
   existsSync(path.join(dataDirectoryOf(installation), 'database', 'credentials.json'));
 
-/**
- * @param {Installation} installation
- * @returns {Promise<string | undefined>} why the private database cannot run in its folder, and what to do
- */
-export const findFolderProblem = async (installation) =>
+/** @returns why the private database cannot run in its folder, and what to do */
+export const findFolderProblem = async (installation: Installation): Promise<string | undefined> =>
   namesDatabase(installation)
     ? undefined
     : findSocketProblem(path.join(dataDirectoryOf(installation), 'database'));
@@ -36,11 +34,12 @@ export const findFolderProblem = async (installation) =>
 /**
  * Starts or joins the private database, unless the settings name another.
  *
- * @param {Installation} installation
- * @param {{ report: (message: string) => void, signal: AbortSignal }} options
- * @returns {Promise<OpenInstallation>} with the environment for the programs of the service
+ * @returns with the environment for the programs of the service
  */
-export async function openInstallation(installation, options) {
+export async function openInstallation(
+  installation: Installation,
+  options: { report: (message: string) => void; signal: AbortSignal },
+): Promise<OpenInstallation> {
   const dataDirectory = dataDirectoryOf(installation);
   const environment = { ...installation.environment, SPOOL_DATA_DIR: dataDirectory };
   if (namesDatabase(installation)) return { environment, release: async () => {} };

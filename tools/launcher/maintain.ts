@@ -6,8 +6,7 @@ import { hasPrivateDatabase, namesDatabase, openInstallation } from './installat
 
 const failed = 2;
 
-/** @param {string[]} command */
-async function maintain([program = '', ...options]) {
+async function maintain([program = '', ...options]: string[]) {
   const installation = { directory: process.cwd(), environment: process.env };
   // A restore creates the private database, but not for a mistyped file.
   if (program === 'restore' && !existsSync(options[0] ?? ''))

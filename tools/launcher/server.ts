@@ -2,17 +2,12 @@
 import '../system/system-check.mjs';
 import { listenForStop } from '../system/processes.ts';
 import { findPortProblem, runApi, runProgram } from './api-process.ts';
-import { findFolderProblem, namesDatabase, openInstallation } from './installation.ts';
+import { findFolderProblem, namesDatabase, openInstallation, type Installation } from './installation.ts';
 import { whenStarterEnds } from './starter.ts';
 
-/** @param {string} message */
-const report = (message) => console.log(message);
+const report = (message: string) => console.log(message);
 
-/**
- * @param {NodeJS.ProcessEnv} environment
- * @param {AbortSignal} signal
- */
-async function serve(environment, signal) {
+async function serve(environment: NodeJS.ProcessEnv, signal: AbortSignal) {
   const code = await runApi({ NODE_ENV: 'production', ...environment }, signal);
   if (signal.aborted) return code;
   // With the code 1 it has printed the cause itself.
@@ -23,11 +18,8 @@ async function serve(environment, signal) {
 /**
  * Prints what is wrong with the settings, before a private database is created or started for them. With another
  * database nothing comes before the API's own check.
- *
- * @param {import('./installation.ts').Installation} installation
- * @param {AbortSignal} signal
  */
-async function hasValidSettings(installation, signal) {
+async function hasValidSettings(installation: Installation, signal: AbortSignal) {
   if (namesDatabase(installation)) return true;
   const environment = { ...installation.environment, DATABASE_URL: 'mysql://spool:spool@127.0.0.1/spool' };
   return (await runProgram('check-settings', [], { environment, signal })) === 0;
@@ -36,11 +28,13 @@ async function hasValidSettings(installation, signal) {
 /**
  * Serves until a signal stops this process, or the package manager that started it ends.
  *
- * @param {import('./installation.ts').Installation} installation
- * @param {(signal: AbortSignal) => Promise<void>} [prepare] builds the programs
- * @returns {Promise<number>} the exit code
+ * @param prepare builds the programs
+ * @returns the exit code
  */
-export async function runServer(installation, prepare = async () => {}) {
+export async function runServer(
+  installation: Installation,
+  prepare: (signal: AbortSignal) => Promise<void> = async () => {},
+): Promise<number> {
   const { signal, exitCode } = listenForStop();
   signal.addEventListener('abort', () => report('Stopping; the data is kept.'), { once: true });
   whenStarterEnds(() => process.kill(process.pid, 'SIGTERM'));

@@ -10,10 +10,13 @@ const assignment =
 /** The same as in `hasUnexpandedVariable` of the contracts, which are not built yet when the launcher starts. */
 const variable = /\$\{(?:\{ ?)?[A-Za-z_][^{}]*\}/;
 
-/** @typedef {{ value: string, line: number, hasSingleQuotes: boolean }} Assignment */
+interface Assignment {
+  value: string;
+  line: number;
+  hasSingleQuotes: boolean;
+}
 
-/** @param {Buffer} bytes */
-function decode(bytes) {
+function decode(bytes: Buffer) {
   // UTF-16 without a byte order mark is often valid UTF-8, but has a NUL beside each ASCII character.
   if (!isUtf8(bytes) || bytes.includes(0)) throw new Error('It is not UTF-8, so save it as UTF-8.');
   return new TextDecoder().decode(bytes).replaceAll(/\r\n?/g, '\n');
@@ -22,13 +25,10 @@ function decode(bytes) {
 /**
  * Node's own parser skips a wrong line and cuts a password at `#`, both without a word.
  *
- * @param {string} text
- * @returns {Map<string, Assignment>}
  * @throws an error that names the line, but not its value
  */
-function parseAssignments(text) {
-  /** @type {Map<string, Assignment>} */
-  const settings = new Map();
+function parseAssignments(text: string): Map<string, Assignment> {
+  const settings = new Map<string, Assignment>();
   let line = 1;
   for (let at = 0; at < text.length; at = blank.lastIndex) {
     assignment.lastIndex = at;
@@ -51,12 +51,12 @@ function parseAssignments(text) {
  * The settings of a text, for which `isWanted` holds. The service cannot see quotes, so `SPOOL_QUOTED_SETTINGS` tells it
  * which values have a `${NAME}` on purpose.
  *
- * @param {string} text
- * @param {(name: string) => boolean} isWanted
- * @returns {Record<string, string>}
  * @throws an error that names the line, but not its value
  */
-export function parseSettings(text, isWanted = () => true) {
+export function parseSettings(
+  text: string,
+  isWanted: (name: string) => boolean = () => true,
+): Record<string, string> {
   const wanted = [...parseAssignments(text)].filter(([name]) => isWanted(name));
   const withVariable = wanted.filter(([, { value }]) => variable.test(value));
   for (const [name, { line, hasSingleQuotes }] of withVariable)
@@ -73,18 +73,18 @@ export function parseSettings(text, isWanted = () => true) {
 /**
  * The environment with the settings of a file. A variable that is set and not empty wins.
  *
- * @param {NodeJS.ProcessEnv} environment
- * @param {{ directory: string, file?: string | undefined }} place without a `file`, the directory's `spool.env`, if any
- * @returns {NodeJS.ProcessEnv}
+ * @param place without a `file`, the directory's `spool.env`, if any
  */
-export function withSettingsFile(environment, { directory, file }) {
+export function withSettingsFile(
+  environment: NodeJS.ProcessEnv,
+  { directory, file }: { directory: string; file?: string | undefined },
+): NodeJS.ProcessEnv {
   const location = path.resolve(directory, file ?? defaultName);
   if (file === undefined && !existsSync(location)) return environment;
   try {
-    const isSet = (/** @type {string} */ name) => Boolean(environment[name]);
+    const isSet = (name: string) => Boolean(environment[name]);
     // A secret of the environment also wins over the file of a secret that the settings name.
-    const isUnset = (/** @type {string} */ name) =>
-      ![name, `${name}_FILE`, name.replace(/_FILE$/, '')].some(isSet);
+    const isUnset = (name: string) => ![name, `${name}_FILE`, name.replace(/_FILE$/, '')].some(isSet);
     return { ...environment, ...parseSettings(decode(readFileSync(location)), isUnset) };
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);

@@ -4,7 +4,10 @@
  */
 import { describeProcess, identifyProcess, isStillAlive } from '../system/process-identity.ts';
 
-/** @typedef {{ pid: number, command: string }} Ancestor */
+interface Ancestor {
+  pid: number;
+  command: string;
+}
 
 const watchIntervalMs = 200;
 
@@ -20,12 +23,10 @@ const background = /(?<![&>])&(?![&>])|\b(?:nohup|setsid)\b/;
  * other ancestor is a supervisor or a user's shell, which a command may outlive. The environment cannot tell them apart,
  * because every descendant inherits npm's variables.
  *
- * @param {Iterable<Ancestor>} ancestors the parent first
- * @returns {number[]}
+ * @param ancestors the parent first
  */
-export function startersAmong(ancestors) {
-  /** @type {number[]} */
-  const chain = [];
+export function startersAmong(ancestors: Iterable<Ancestor>): number[] {
+  const chain: number[] = [];
   let starters = 0;
   for (const { pid, command } of ancestors) {
     const isManager = packageManager.test(command);
@@ -36,8 +37,7 @@ export function startersAmong(ancestors) {
   return chain.slice(0, starters);
 }
 
-/** @returns {Generator<Ancestor>} */
-function* readAncestors() {
+function* readAncestors(): Generator<Ancestor> {
   for (let pid = process.ppid; pid > 0;) {
     const found = describeProcess(pid);
     if (found === undefined) return;
@@ -46,12 +46,8 @@ function* readAncestors() {
   }
 }
 
-/**
- * Calls back once, when the package manager that started this process has ended. It does not keep the process alive.
- *
- * @param {() => void} onEnd
- */
-export function whenStarterEnds(onEnd) {
+/** Calls back once, when the package manager that started this process has ended. It does not keep the process alive. */
+export function whenStarterEnds(onEnd: () => void) {
   if (process.env['npm_config_user_agent'] === undefined) return;
   const starters = startersAmong(readAncestors()).map((pid) => identifyProcess(pid));
   if (starters.length === 0) return;

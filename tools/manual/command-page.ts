@@ -7,8 +7,16 @@ import { text } from 'node:stream/consumers';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'rolldown';
 
-/** @typedef {{ runProgram: (words: string[], surroundings: object) => Promise<number> }} Program */
-/** @typedef {{ name: string, description: string, help: string, commands: Command[] }} Command */
+interface Program {
+  runProgram: (words: string[], surroundings: object) => Promise<number>;
+}
+
+interface Command {
+  name: string;
+  description: string;
+  help: string;
+  commands: Command[];
+}
 
 /** Loads the sources once. To start the built program for each command would take a minute. */
 async function loadProgram() {
@@ -28,7 +36,7 @@ async function loadProgram() {
       transform: { define: { 'import.meta.url': JSON.stringify(source.href) } },
       output: { dir: folder, entryFileNames: '[name].mjs', chunkFileNames: '[name]-[hash].mjs' },
     });
-    return /** @type {Program} */ (await import(pathToFileURL(path.join(folder, 'program.mjs')).href));
+    return (await import(pathToFileURL(path.join(folder, 'program.mjs')).href)) as Program;
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
@@ -36,8 +44,7 @@ async function loadProgram() {
 
 const { runProgram } = await loadProgram();
 
-/** @param {string[]} words */
-async function helpOf(words) {
+async function helpOf(words: string[]) {
   const stdout = new PassThrough();
   const help = text(stdout);
   const { signal } = new AbortController();
@@ -52,8 +59,7 @@ async function helpOf(words) {
   return help;
 }
 
-/** @type {(words: string[]) => Promise<Command>} */
-async function readCommand(words) {
+async function readCommand(words: string[]): Promise<Command> {
   const [usage = '', description = '', ...sections] = (await helpOf(words)).trim().split('\n\n');
   const names =
     sections.find((section) => section.startsWith('Commands:'))?.match(/(?<=^ {2})[a-z-]+/gm) ?? [];
@@ -74,31 +80,31 @@ async function readCommand(words) {
   };
 }
 
-/** @type {(command: Command) => string[]} */
-const subcommandsOf = ({ commands }) =>
+const subcommandsOf = ({ commands }: Command): string[] =>
   commands.flatMap((command) => (command.commands.length > 0 ? subcommandsOf(command) : [command.name]));
 
-/** One line of the index. The section of each subcommand has its description. @param {Command} command */
-function entryOf(command) {
-  /** @type {(label: string, name: string) => string} */
-  const link = (label, name) => `[\`${label}\`](#${name.replaceAll(' ', '-')})`;
+/** One line of the index. The section of each subcommand has its description. */
+function entryOf(command: Command) {
+  const link = (label: string, name: string): string => `[\`${label}\`](#${name.replaceAll(' ', '-')})`;
   const links = subcommandsOf(command).map((name) => link(name.slice(command.name.length + 1), name));
   return `- ${link(command.name, command.name)}: ${command.description} ${links.join(', ')}`.trimEnd();
 }
 
-const blockOf = (/** @type {string} */ help) => `\`\`\`text\n${help}\n\`\`\``;
+const blockOf = (help: string) => `\`\`\`text\n${help}\n\`\`\``;
 
 /** The options of a help text, each with the lines of its description. */
-const optionsOf = (/** @type {string} */ help) =>
-  /^Options:(\n.+)+/m.exec(help)?.[0].match(/\n {2}-.*(\n {3}.*)*/g) ?? [];
+const optionsOf = (help: string) => /^Options:(\n.+)+/m.exec(help)?.[0].match(/\n {2}-.*(\n {3}.*)*/g) ?? [];
 
-const flagOf = (/** @type {string} */ option) => /--[a-z-]+/.exec(option)?.[0] ?? '';
+const flagOf = (option: string) => /--[a-z-]+/.exec(option)?.[0] ?? '';
 
 /** The lines of an option break at different places in different commands. */
-const unwrapped = (/** @type {string} */ option) => option.replaceAll(/\s+/g, ' ');
+const unwrapped = (option: string) => option.replaceAll(/\s+/g, ' ');
 
-/** @type {(title: string, command: string, flags: RegExp) => Promise<{ title: string, options: string[] }>} */
-async function readOptionSet(title, command, flags) {
+async function readOptionSet(
+  title: string,
+  command: string,
+  flags: RegExp,
+): Promise<{ title: string; options: string[] }> {
   const { help } = await readCommand(command.split(' '));
   const options = optionsOf(help).filter((option) => flags.test(flagOf(option)));
   if (options.length === 0) throw new Error(`spool ${command} has none of the options of "${title}".`);
@@ -115,11 +121,9 @@ const optionSets = await Promise.all([
   readOptionSet('Options of bulk changes', 'bulk cancel', /^--(rate|reason|max-count|dry-run|no-wait|yes)$/),
 ]);
 
-const linkTo = (/** @type {string} */ title) =>
-  `[${title.toLowerCase()}](#${title.toLowerCase().replaceAll(' ', '-')})`;
+const linkTo = (title: string) => `[${title.toLowerCase()}](#${title.toLowerCase().replaceAll(' ', '-')})`;
 
-/** @type {(command: Command, parent?: Command) => string[]} */
-function sectionsOf(command, parent) {
+function sectionsOf(command: Command, parent?: Command): string[] {
   const options = new Map(optionsOf(command.help).map((option) => [unwrapped(option), option]));
   const sets = optionSets.filter((set) => set.options.every((option) => options.has(unwrapped(option))));
   const parts = sets

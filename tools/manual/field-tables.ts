@@ -1,59 +1,66 @@
-/**
- * The tables of task fields and queue settings in docs/reference, from the built contracts.
- *
- * @typedef {{
- *   type?: string | string[], anyOf?: Schema[], const?: unknown, enum?: unknown[], format?: string, items?: Schema,
- *   properties?: Record<string, Schema>, required?: string[], minimum?: number, exclusiveMinimum?: number,
- *   maximum?: number, default?: unknown, description?: string,
- * }} Schema
- * @typedef {Omit<Schema, 'type'> & { type: string | undefined }} Choice
- * @typedef {{ name: string, schema: Schema, isRequired: boolean }} Field
- */
+/** The tables of task fields and queue settings in docs/reference, from the built contracts. */
 import * as contracts from '@spool/contracts';
 import { z } from 'zod';
 import { code, listOf, markdownTable } from './markdown.ts';
 
-/** @type {(schema: z.ZodType, io: 'input' | 'output') => Schema} */
-const jsonSchemaOf = (schema, io) =>
-  /** @type {Schema} */ (z.toJSONSchema(schema, { io, unrepresentable: 'any' }));
+interface Schema {
+  type?: string | string[];
+  anyOf?: Schema[];
+  const?: unknown;
+  enum?: unknown[];
+  format?: string;
+  items?: Schema;
+  properties?: Record<string, Schema>;
+  required?: string[];
+  minimum?: number;
+  exclusiveMinimum?: number;
+  maximum?: number;
+  default?: unknown;
+  description?: string;
+}
 
-/**
- * The forms that a value can have, each with one type.
- *
- * @type {(schema: Schema) => Choice[]}
- */
-const choicesOf = (schema) =>
+type Choice = Omit<Schema, 'type'> & { type: string | undefined };
+
+interface Field {
+  name: string;
+  schema: Schema;
+  isRequired: boolean;
+}
+
+const jsonSchemaOf = (schema: z.ZodType, io: 'input' | 'output'): Schema =>
+  z.toJSONSchema(schema, { io, unrepresentable: 'any' }) as Schema;
+
+/** The forms that a value can have, each with one type. */
+const choicesOf = (schema: Schema): Choice[] =>
   schema.anyOf?.flatMap(choicesOf) ?? [schema.type].flat().map((type) => ({ ...schema, type }));
 
-/** @type {[ms: number, unit: string][]} */
-const units = [
+const units: [ms: number, unit: string][] = [
   [86_400_000, 'day'],
   [3_600_000, 'hour'],
   [60_000, 'minute'],
   [1_000, 'second'],
 ];
 
-/** @type {(ms: number) => string} */
-const durationOf = (ms) => {
+const durationOf = (ms: number): string => {
   const [size, unit] = units.find(([unitMs]) => ms % unitMs === 0) ?? [1, 'millisecond'];
   return new Intl.NumberFormat('en', { style: 'unit', unit, unitDisplay: 'long' }).format(ms / size);
 };
 
-/** @type {(name: string, value: unknown) => boolean} */
-const isDuration = (name, value) => name.endsWith('Ms') && typeof value === 'number' && value > 0;
+const isDuration = (name: string, value: unknown): boolean =>
+  name.endsWith('Ms') && typeof value === 'number' && value > 0;
 
-/** @type {(name: string, choice: Choice) => string} */
-const rangeOf = (name, { minimum, exclusiveMinimum, maximum = Number.MAX_SAFE_INTEGER }) => {
+const rangeOf = (
+  name: string,
+  { minimum, exclusiveMinimum, maximum = Number.MAX_SAFE_INTEGER }: Choice,
+): string => {
   if (maximum === Number.MAX_SAFE_INTEGER) return '';
-  const shown = (/** @type {number} */ value) =>
-    isDuration(name, value) ? durationOf(value) : value.toLocaleString('en');
+  const shown = (value: number) => (isDuration(name, value) ? durationOf(value) : value.toLocaleString('en'));
   return minimum === undefined
     ? ` above ${exclusiveMinimum}, up to ${shown(maximum)}`
     : ` from ${shown(minimum)} to ${shown(maximum)}`;
 };
 
-/** @type {(name: string, choice: Choice) => string[]} */
-const namesOfChoice = (name, choice) => {
+const namesOfChoice = (name: string, choice: Choice): string[] => {
   if (choice.const !== undefined) return [code(choice.const)];
   if (choice.enum !== undefined) return choice.enum.map(code);
   if (choice.format === 'date-time') return ['time'];
@@ -64,36 +71,33 @@ const namesOfChoice = (name, choice) => {
   ];
 };
 
-/** @type {(field: Field, options: { showsNull: boolean }) => string} */
-const typeOf = ({ name, schema }, { showsNull }) =>
+const typeOf = ({ name, schema }: Field, { showsNull }: { showsNull: boolean }): string =>
   listOf(
     choicesOf(schema)
       .filter(({ type }) => showsNull || type !== 'null')
       .flatMap((choice) => namesOfChoice(name, choice)),
   );
 
-/** @type {(field: Field) => string} */
-const descriptionOf = ({ name, schema }) => {
+const descriptionOf = ({ name, schema }: Field): string => {
   const description = schema.description ?? choicesOf(schema)[0]?.description;
   if (description === undefined)
     throw new Error(`The field "${name}" needs a description in libs/contracts.`);
   return description;
 };
 
-/**
- * The fields of an object, each followed by its own fields where `isOpened` says so.
- *
- * @type {(object: Pick<Schema, 'properties' | 'required'>, isOpened?: (name: string) => boolean, prefix?: string) => Field[]}
- */
-const fieldsOf = (object, isOpened = () => false, prefix = '') =>
+/** The fields of an object, each followed by its own fields where `isOpened` says so. */
+const fieldsOf = (
+  object: Pick<Schema, 'properties' | 'required'>,
+  isOpened: (name: string) => boolean = () => false,
+  prefix = '',
+): Field[] =>
   Object.entries(object.properties ?? {}).flatMap(([key, schema]) => {
     const name = prefix + key;
     const inner = isOpened(name) ? fieldsOf(choicesOf(schema)[0] ?? {}, isOpened, `${name}.`) : [];
     return [{ name, schema, isRequired: object.required?.includes(key) === true }, ...inner];
   });
 
-/** @type {(field: Field) => string} */
-const defaultOf = ({ name, schema, isRequired }) => {
+const defaultOf = ({ name, schema, isRequired }: Field): string => {
   if (isRequired) return 'required';
   if (schema.default === undefined) return 'not set';
   return (
@@ -102,12 +106,8 @@ const defaultOf = ({ name, schema, isRequired }) => {
   );
 };
 
-/**
- * In a request, null only means that a field is left out.
- *
- * @type {(schema: z.ZodType) => string}
- */
-const requestTable = (schema) =>
+/** In a request, null only means that a field is left out. */
+const requestTable = (schema: z.ZodType): string =>
   markdownTable(
     ['field', 'type', 'meaning'],
     fieldsOf(jsonSchemaOf(schema, 'input')).map((field) => [
@@ -118,8 +118,7 @@ const requestTable = (schema) =>
     ]),
   );
 
-/** @type {(schema: z.ZodType, isOpened?: (name: string) => boolean) => string} */
-const responseTable = (schema, isOpened) =>
+const responseTable = (schema: z.ZodType, isOpened?: (name: string) => boolean): string =>
   markdownTable(
     ['field', 'type', 'meaning'],
     fieldsOf(jsonSchemaOf(schema, 'output'), isOpened).map((field) => [
@@ -145,8 +144,7 @@ const guides = {
   '[console](console.md)': ['description'],
 };
 
-/** @type {(field: Field) => string} */
-const guideOf = ({ name }) => {
+const guideOf = ({ name }: Field): string => {
   const [setting = ''] = name.split('.');
   const [guide] = Object.entries(guides).find(([, settings]) => settings.includes(setting)) ?? [];
   if (guide === undefined)

@@ -5,22 +5,19 @@
 import { limits, maxCancelledDequeues } from '@spool/contracts';
 import { importFromService } from '../build/built-service.ts';
 
-const { defaultLimits } = /** @type {{ defaultLimits: { requests: number, bodyBytes: number } }} */ (
-  await importFromService('http/load-shedder.js')
-);
-const { mostPipelined } = /** @type {{ mostPipelined: number }} */ (
-  await importFromService('http/server.js')
-);
-const { mostValues } = /** @type {{ mostValues: number }} */ (await importFromService('http/json-scan.js'));
-const { arrival } = /** @type {{ arrival: { bytes: number, everyMs: number } }} */ (
-  await importFromService('http/request-body.js')
-);
-const { concurrency } = /** @type {{ concurrency: { waiting: number, waitingOfAddress: number } }} */ (
-  await importFromService('features/access/sign-in-throttle.js')
-);
+const { defaultLimits } = (await importFromService('http/load-shedder.js')) as {
+  defaultLimits: { requests: number; bodyBytes: number };
+};
+const { mostPipelined } = (await importFromService('http/server.js')) as { mostPipelined: number };
+const { mostValues } = (await importFromService('http/json-scan.js')) as { mostValues: number };
+const { arrival } = (await importFromService('http/request-body.js')) as {
+  arrival: { bytes: number; everyMs: number };
+};
+const { concurrency } = (await importFromService('features/access/sign-in-throttle.js')) as {
+  concurrency: { waiting: number; waitingOfAddress: number };
+};
 
-/** @type {Record<string, number>} */
-const constants = {
+const constants: Record<string, number> = {
   ...limits,
   maxCancelledDequeues,
   mostValues,
@@ -34,15 +31,13 @@ const constants = {
   waitingSignInsOfAddress: concurrency.waitingOfAddress,
 };
 
-/** @type {Record<string, Record<string, number>>} */
-const unitsBySuffix = {
+const unitsBySuffix: Record<string, Record<string, number>> = {
   Bytes: { MiB: 1024 * 1024, KiB: 1024, bytes: 1 },
   Ms: { days: 86_400_000, hours: 3_600_000, minutes: 60_000, s: 1_000, ms: 1 },
   Characters: { characters: 1 },
 };
 
-/** @type {(name: string) => string} */
-const textOf = (name) => {
+const textOf = (name: string): string => {
   const value = constants[name];
   if (value === undefined) throw new Error(`limits.md names the unknown limit "${name}".`);
   const units = Object.entries(unitsBySuffix).find(([suffix]) => name.endsWith(suffix))?.[1] ?? {};
@@ -51,11 +46,10 @@ const textOf = (name) => {
   return `${(value / size).toLocaleString('en')} ${shownUnit}`.trim();
 };
 
-/** @type {(page: string) => string} */
-export const withCurrentLimits = (page) => {
+export const withCurrentLimits = (page: string): string => {
   const place = /\d[\d,]*(?: \w+)?<!-- (\w+) -->/g;
   const named = new Set([...page.matchAll(place)].map(([, name]) => name));
   const missing = Object.keys(constants).find((name) => !named.has(name));
   if (missing !== undefined) throw new Error(`Add a row with 0<!-- ${missing} --> to limits.md.`);
-  return page.replaceAll(place, (_, /** @type {string} */ name) => `${textOf(name)}<!-- ${name} -->`);
+  return page.replaceAll(place, (_, name: string) => `${textOf(name)}<!-- ${name} -->`);
 };

@@ -1,12 +1,10 @@
-/** @type {(head: string[], rows: string[][]) => string} */
-export const markdownTable = (head, rows) =>
+export const markdownTable = (head: string[], rows: string[][]): string =>
   [head, head.map(() => '---'), ...rows]
     .map((cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`)
     .join('\n');
 
-/** @type {(value: unknown) => string} */
-export const code = (value) =>
+export const code = (value: unknown): string =>
   `\`${typeof value === 'string' && value !== '' ? value : JSON.stringify(value)}\``;
 
-/** @type {(words: string[]) => string} */
-export const listOf = (words) => new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(words);
+export const listOf = (words: string[]): string =>
+  new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(words);

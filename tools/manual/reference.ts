@@ -2,8 +2,6 @@
  * `npm run docs:reference`: writes the generated parts of docs/reference from the contracts, the service, the
  * client and the command line. A part stands between `<!-- name -->` and `<!-- /name -->`. With `--check`, it writes
  * nothing, and prints the pages that are not current.
- *
- * @typedef {Record<string, { type: string, labels: string[], help: string }>} DeclaredMetrics
  */
 import { readFile, writeFile } from 'node:fs/promises';
 import { problemStatus } from '@spool/contracts';
@@ -14,13 +12,14 @@ import { withCurrentLimits } from './limit-numbers.ts';
 import { code, markdownTable } from './markdown.ts';
 import { routeTables } from './route-tables.ts';
 
-const { settingsTable } = /** @type {{ settingsTable: () => string }} */ (
-  await importFromService('config/settings-table.js')
-);
-const { metricsOfInstallation, metricsOfReplica } =
-  /** @type {Record<'metricsOfInstallation' | 'metricsOfReplica', DeclaredMetrics>} */ (
-    await importFromService('telemetry/declared-metrics.js')
-  );
+type DeclaredMetrics = Record<string, { type: string; labels: string[]; help: string }>;
+
+const { settingsTable } = (await importFromService('config/settings-table.js')) as {
+  settingsTable: () => string;
+};
+const { metricsOfInstallation, metricsOfReplica } = (await importFromService(
+  'telemetry/declared-metrics.js',
+)) as Record<'metricsOfInstallation' | 'metricsOfReplica', DeclaredMetrics>;
 
 /** The meaning of a code is its doc comment. */
 const errorTable = async () => {
@@ -35,8 +34,7 @@ const errorTable = async () => {
   );
 };
 
-/** @type {(metrics: DeclaredMetrics) => string} */
-const metricTable = (metrics) =>
+const metricTable = (metrics: DeclaredMetrics): string =>
   markdownTable(
     ['metric', 'type', 'labels', 'meaning'],
     Object.entries(metrics).map(([name, { type, labels, help }]) => [
@@ -47,13 +45,14 @@ const metricTable = (metrics) =>
     ]),
   );
 
-/** @type {(parts: Record<string, string>) => (text: string) => string} */
-const withParts = (parts) => (text) =>
-  Object.entries(parts).reduce((page, [name, part]) => {
-    const place = new RegExp(`(?<=<!-- ${name} -->\n)[^]*?(?=<!-- /${name} -->)`);
-    if (!place.test(page)) throw new Error(`${page.split('\n')[0]} has no place for the part "${name}".`);
-    return page.replace(place, () => `\n${part}\n\n`);
-  }, text);
+const withParts =
+  (parts: Record<string, string>): ((text: string) => string) =>
+  (text) =>
+    Object.entries(parts).reduce((page, [name, part]) => {
+      const place = new RegExp(`(?<=<!-- ${name} -->\n)[^]*?(?=<!-- /${name} -->)`);
+      if (!place.test(page)) throw new Error(`${page.split('\n')[0]} has no place for the part "${name}".`);
+      return page.replace(place, () => `\n${part}\n\n`);
+    }, text);
 
 const commands = await commandPage();
 const updates = {
@@ -70,12 +69,8 @@ const updates = {
   'task-fields.md': withParts(taskFieldTables()),
 };
 
-/**
- * The formatter pads the cells of a table.
- *
- * @type {(text: string) => string}
- */
-const withoutPadding = (text) => text.replaceAll(/ +/g, ' ').replaceAll(/-{3,}/g, '---');
+/** The formatter pads the cells of a table. */
+const withoutPadding = (text: string): string => text.replaceAll(/ +/g, ' ').replaceAll(/-{3,}/g, '---');
 
 for (const [page, update] of Object.entries(updates)) {
   const file = new URL(`../../docs/reference/${page}`, import.meta.url);

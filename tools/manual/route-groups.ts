@@ -1,11 +1,12 @@
-/**
- * The groups in which the reference shows the routes.
- *
- * @typedef {import('@spool/contracts').Route} Route
- * @typedef {{ title: string, slug: string, routes: [name: string, route: Route][] }} RouteGroup
- */
-import { routes } from '@spool/contracts';
+/** The groups in which the reference shows the routes. */
+import { routes, type Route } from '@spool/contracts';
 import { code, listOf } from './markdown.ts';
+
+interface RouteGroup {
+  title: string;
+  slug: string;
+  routes: [name: string, route: Route][];
+}
 
 /** A route belongs to the first group that matches its path without `/v1/`. The scope `work` decides before the path. */
 const pathsByTitle = {
@@ -24,8 +25,7 @@ const pathsByTitle = {
   'Sessions and saved views': /^(session|views)/,
 };
 
-/** @type {(route: Route) => string} */
-const titleOf = ({ path, permission }) => {
+const titleOf = ({ path, permission }: Route): string => {
   if (String(permission) === 'work') return 'Workers';
   const shortPath = path.replace(/^\/(v1\/)?/, '');
   const [title] = Object.entries(pathsByTitle).find(([, paths]) => paths?.test(shortPath)) ?? [];
@@ -33,21 +33,17 @@ const titleOf = ({ path, permission }) => {
   return title;
 };
 
-/** @type {RouteGroup[]} */
-export const routeGroups = Object.keys(pathsByTitle).map((title) => ({
+export const routeGroups: RouteGroup[] = Object.keys(pathsByTitle).map((title) => ({
   title,
   slug: title.toLowerCase().replaceAll(/\W+/g, '-'),
   routes: Object.entries(routes).filter(([, route]) => titleOf(route) === title),
 }));
 
-/** @type {(route: Route) => string} */
-export const pathOf = ({ path }) => path.replaceAll(/:(\w+)/g, '{$1}');
+export const pathOf = ({ path }: Route): string => path.replaceAll(/:(\w+)/g, '{$1}');
 
-/** @type {(route: Route) => string} */
-export const addressOf = (route) => code(`${route.method} ${pathOf(route)}`);
+export const addressOf = (route: Route): string => code(`${route.method} ${pathOf(route)}`);
 
-/** @type {(route: Route) => string} */
-export const scopeOf = ({ permission }) => {
+export const scopeOf = ({ permission }: Route): string => {
   if (permission === 'public') return 'none';
   return permission === 'signed-in' ? 'any' : listOf(permission.map(code));
 };

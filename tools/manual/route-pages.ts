@@ -1,47 +1,74 @@
-/**
- * The site's pages of the routes, from the OpenAPI document. They are not committed.
- *
- * @typedef {{
- *   $ref?: string, type?: string | string[], format?: string, const?: unknown, enum?: unknown[], description?: string,
- *   allOf?: Schema[], anyOf?: Schema[], oneOf?: Schema[], items?: Schema, properties?: Record<string, Schema>,
- *   additionalProperties?: Schema | boolean, required?: string[], minimum?: number, maximum?: number,
- *   maxLength?: number, maxItems?: number,
- * }} Schema
- * @typedef {{ $ref?: string, name: string, in: string, required?: boolean, description?: string, schema: Schema }} Parameter
- * @typedef {{ $ref?: string, description?: string, content?: Record<string, { schema: Schema, example?: unknown }> }} Message
- * @typedef {{
- *   description: string, parameters: Parameter[], requestBody?: Message, responses: Record<string, Message>,
- * }} Operation
- * @typedef {{
- *   paths: Record<string, Record<string, Operation>>,
- *   components: { schemas: Record<string, Schema>, parameters: Record<string, Parameter> },
- * }} OpenApiDocument
- * @typedef {{ name: string, type: string, description: string }} Field
- * @typedef {import('@spool/contracts').Route} Route
- */
+/** The site's pages of the routes, from the OpenAPI document. They are not committed. */
+import type { Route } from '@spool/contracts';
 import { importFromService } from '../build/built-service.ts';
 import { code, listOf, markdownTable } from './markdown.ts';
 import { addressOf, pathOf, routeGroups } from './route-groups.ts';
 
-/** @type {(reference: string) => string} */
-const nameOf = (reference) => reference.slice(reference.lastIndexOf('/') + 1);
+interface Schema {
+  $ref?: string;
+  type?: string | string[];
+  format?: string;
+  const?: unknown;
+  enum?: unknown[];
+  description?: string;
+  allOf?: Schema[];
+  anyOf?: Schema[];
+  oneOf?: Schema[];
+  items?: Schema;
+  properties?: Record<string, Schema>;
+  additionalProperties?: Schema | boolean;
+  required?: string[];
+  minimum?: number;
+  maximum?: number;
+  maxLength?: number;
+  maxItems?: number;
+}
 
-/** @type {(blocks: string[]) => string} */
-const joined = (blocks) => blocks.filter((block) => block !== '').join('\n\n');
+interface Parameter {
+  $ref?: string;
+  name: string;
+  in: string;
+  required?: boolean;
+  description?: string;
+  schema: Schema;
+}
 
-/** @type {(schema: Schema) => string} */
-const boundsOf = ({ minimum, maximum, maxLength }) => {
+interface Message {
+  $ref?: string;
+  description?: string;
+  content?: Record<string, { schema: Schema; example?: unknown }>;
+}
+
+interface Operation {
+  description: string;
+  parameters: Parameter[];
+  requestBody?: Message;
+  responses: Record<string, Message>;
+}
+
+interface OpenApiDocument {
+  paths: Record<string, Record<string, Operation>>;
+  components: { schemas: Record<string, Schema>; parameters: Record<string, Parameter> };
+}
+
+interface Field {
+  name: string;
+  type: string;
+  description: string;
+}
+
+const nameOf = (reference: string): string => reference.slice(reference.lastIndexOf('/') + 1);
+
+const joined = (blocks: string[]): string => blocks.filter((block) => block !== '').join('\n\n');
+
+const boundsOf = ({ minimum, maximum, maxLength }: Schema): string => {
   if (minimum !== undefined && maximum !== undefined)
     return ` from ${minimum.toLocaleString('en')} to ${maximum.toLocaleString('en')}`;
   return maxLength === undefined ? '' : ` of length up to ${maxLength.toLocaleString('en')}`;
 };
 
-/**
- * A cell holds only one paragraph, so the further paragraphs of a description follow the table.
- *
- * @type {(head: string, fields: Field[]) => string}
- */
-const fieldTable = (head, fields) => {
+/** A cell holds only one paragraph, so the further paragraphs of a description follow the table. */
+const fieldTable = (head: string, fields: Field[]): string => {
   if (fields.length === 0) return '';
   const split = fields.map(({ name, type, description }) => {
     const [first = '', ...rest] = description.split('\n\n');
@@ -54,34 +81,26 @@ const fieldTable = (head, fields) => {
 
 /** Writes schemas as Markdown. An object that the document uses once stands in place, and any other is a link. */
 class SchemaWriter {
-  /** @type {Set<string>} */
-  #linked = new Set();
+  #linked = new Set<string>();
   #schemas;
   #text;
 
-  /** @param {OpenApiDocument} document */
-  constructor(document) {
+  constructor(document: OpenApiDocument) {
     this.#schemas = document.components.schemas;
     this.#text = JSON.stringify(document);
   }
 
-  /** @type {(schema: Schema) => Schema} */
-  #resolved({ $ref, allOf, ...rest }) {
+  #resolved({ $ref, allOf, ...rest }: Schema): Schema {
     const target = $ref === undefined ? allOf?.[0] : this.#schemas[nameOf($ref)];
     return target === undefined ? rest : { ...this.#resolved(target), ...rest };
   }
 
-  /** @type {(schema: Schema) => boolean} */
-  #isShared({ $ref }) {
+  #isShared({ $ref }: Schema): boolean {
     return $ref !== undefined && this.#text.indexOf(`"${$ref}"`) !== this.#text.lastIndexOf(`"${$ref}"`);
   }
 
-  /**
-   * The objects among several choices are links, because their fields cannot share a table.
-   *
-   * @type {(given: Schema, isAmongChoices?: boolean) => string}
-   */
-  typeOf(given, isAmongChoices = false) {
+  /** The objects among several choices are links, because their fields cannot share a table. */
+  typeOf(given: Schema, isAmongChoices = false): string {
     const schema = this.#resolved(given);
     if (given.$ref !== undefined && schema.properties && (isAmongChoices || this.#isShared(given))) {
       const name = nameOf(given.$ref);
@@ -103,14 +122,12 @@ class SchemaWriter {
     return listOf([schema.type].flat().map((type) => (type === 'null' ? type : type + boundsOf(schema))));
   }
 
-  /** @type {(schema: Schema) => string} */
-  #descriptionOf(given) {
+  #descriptionOf(given: Schema): string {
     const { description, anyOf } = this.#resolved(given);
     return description ?? anyOf?.[0]?.description ?? '';
   }
 
-  /** @type {(given: Schema, path: string) => Field[]} */
-  #fieldsOf(given, path) {
+  #fieldsOf(given: Schema, path: string): Field[] {
     const { items, properties, required = [] } = this.#resolved(given);
     if (items !== undefined) return this.#fieldsOf(items, `${path}[]`);
     if (properties === undefined || this.#isShared(given)) return [];
@@ -121,8 +138,7 @@ class SchemaWriter {
     });
   }
 
-  /** @type {(schema: Schema) => string} */
-  blockOf(schema) {
+  blockOf(schema: Schema): string {
     return fieldTable('field', this.#fieldsOf(schema, '')) || `Type: ${this.typeOf(schema)}.`;
   }
 
@@ -136,8 +152,7 @@ class SchemaWriter {
   }
 }
 
-/** @type {(message: Message, writer: SchemaWriter) => string[]} */
-const contentOf = ({ content = {} }, writer) => {
+const contentOf = ({ content = {} }: Message, writer: SchemaWriter): string[] => {
   const types = Object.keys(content);
   const [first] = Object.values(content);
   if (first === undefined) return [];
@@ -148,8 +163,7 @@ const contentOf = ({ content = {} }, writer) => {
   ];
 };
 
-/** @type {(route: Route, document: OpenApiDocument, writer: SchemaWriter) => string} */
-const sectionOf = (route, { paths, components }, writer) => {
+const sectionOf = (route: Route, { paths, components }: OpenApiDocument, writer: SchemaWriter): string => {
   const operation = paths[pathOf(route)]?.[route.method.toLowerCase()];
   if (operation === undefined) throw new Error(`The built service lacks ${addressOf(route)}.`);
   const { requestBody } = operation;
@@ -181,17 +195,14 @@ const sectionOf = (route, { paths, components }, writer) => {
 /**
  * Returns the Markdown of each page by its path, such as `docs/reference/routes/tasks.md`. Run `nx build @spool/api`
  * before you import this module.
- *
- * @returns {Promise<Map<string, string>>}
  */
-export async function routePages() {
-  const { openApiDocument } = /** @type {{ openApiDocument: () => OpenApiDocument }} */ (
-    await importFromService('http/openapi.js')
-  );
+export async function routePages(): Promise<Map<string, string>> {
+  const { openApiDocument } = (await importFromService('http/openapi.js')) as {
+    openApiDocument: () => OpenApiDocument;
+  };
   const document = openApiDocument();
   const writer = new SchemaWriter(document);
-  /** @type {Record<string, string[]>} */
-  const pages = {
+  const pages: Record<string, string[]> = {
     README: [
       '# Routes',
       'These pages describe each route with its parameters, its body and its responses. The [REST API](../rest.md) has the conventions that hold for all routes, and [All calls](../client.md) lists the routes on one page.',

@@ -1,29 +1,19 @@
-/**
- * The tables of docs/reference/client.md: each route, with the methods that call it in the source of the client.
- *
- * @typedef {import('@swc/core').ClassMember} ClassMember
- * @typedef {import('@swc/core').ClassMethod} ClassMethod
- */
+/** The tables of docs/reference/client.md: each route, with the methods that call it in the source of the client. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { parseSync } from '@swc/core';
+import { parseSync, type ClassMember, type ClassMethod } from '@swc/core';
 import { code, markdownTable } from './markdown.ts';
 import { addressOf, routeGroups, scopeOf } from './route-groups.ts';
 
 const folder = new URL('../../libs/client/src/', import.meta.url);
 
-/**
- * These methods reach their routes through other functions.
- *
- * @type {Record<string, string[]>}
- */
-const indirectRoutes = {
+/** These methods reach their routes through other functions. */
+const indirectRoutes: Record<string, string[]> = {
   'tasks.enqueueAndWait': ['enqueueTask'],
   'tasks.waitFor': ['getTask'],
   'events.follow': ['streamEvents'],
 };
 
-/** @type {() => Map<string, ClassMember[]>} */
-const membersByClass = () =>
+const membersByClass = (): Map<string, ClassMember[]> =>
   new Map(
     readdirSync(folder)
       .filter((file) => /(?<!\.spec)\.ts$/.test(file))
@@ -32,26 +22,19 @@ const membersByClass = () =>
       )
       .flatMap((item) =>
         item.type === 'ExportDeclaration' && item.declaration.type === 'ClassDeclaration'
-          ? [/** @type {const} */ ([item.declaration.identifier.value, item.declaration.body])]
+          ? [[item.declaration.identifier.value, item.declaration.body] as const]
           : [],
       ),
   );
 
-/**
- * The `name` of each `routes.name` in a syntax tree.
- *
- * @type {(node: unknown) => string[]}
- */
-const routesIn = (node) => {
+/** The `name` of each `routes.name` in a syntax tree. */
+const routesIn = (node: unknown): string[] => {
   if (typeof node !== 'object' || node === null) return [];
-  const { object, property } = /** @type {{ object?: { value?: string }, property: { value: string } }} */ (
-    node
-  );
+  const { object, property } = node as { object?: { value?: string }; property: { value: string } };
   return object?.value === 'routes' ? [property.value] : Object.values(node).flatMap(routesIn);
 };
 
-/** @type {(method: ClassMethod) => string[]} */
-const argumentsOf = (method) =>
+const argumentsOf = (method: ClassMethod): string[] =>
   method.function.params
     .map(({ pat }) => {
       const named = pat.type === 'AssignmentPattern' ? pat.left : pat;
@@ -61,8 +44,7 @@ const argumentsOf = (method) =>
     // The last argument has the options of the call, which the page explains once.
     .slice(0, -1);
 
-/** @type {() => { signature: string, routes: string[] }[]} */
-const clientMethods = () => {
+const clientMethods = (): { signature: string; routes: string[] }[] => {
   const classes = membersByClass();
   const client = readFileSync(new URL('spool-client.ts', folder), 'utf8');
   return [...client.matchAll(/this\.(\w+) = new (\w+)\(transport\)/g)].flatMap(([, group, className = '']) =>
@@ -76,8 +58,7 @@ const clientMethods = () => {
   );
 };
 
-/** @type {() => Record<string, string>} */
-export const routeTables = () => {
+export const routeTables = (): Record<string, string> => {
   const methods = clientMethods();
   return Object.fromEntries(
     routeGroups.map(({ slug, routes }) => [

@@ -4,8 +4,8 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { findFreePort } from '@spool/test-bed/replica.js';
 import { codeBlocksOf } from '@spool/test-bed/support/manual.js';
-import { start, stopAll } from './installed-server.js';
-import { makeProject, root, run } from './support.js';
+import { start, stopAll } from './installed-server.ts';
+import { makeProject, root, run } from './support.ts';
 
 jest.setTimeout(900_000);
 

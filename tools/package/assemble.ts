@@ -8,24 +8,17 @@ import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } f
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { rolldown } from 'rolldown';
+import { rolldown, type Plugin } from 'rolldown';
 import { billOfMaterials } from './bill-of-materials.ts';
 import { recordName, recordPackages } from './bundled-packages.ts';
 import { licenceNotices } from './licence-notices.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const target = path.join(root, 'dist', 'spool');
-const { version, dependencies } = /** @type {{ version: string, dependencies: Record<string, string> }} */ (
-  JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'))
-);
+const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as { version: string };
 
-/**
- * Gives each module of a folder the `import.meta.url` that it would have without bundling.
- *
- * @param {string} folder
- * @returns {import('rolldown').Plugin}
- */
-const keepLocations = (folder) => ({
+/** Gives each module of a folder the `import.meta.url` that it would have without bundling. */
+const keepLocations = (folder: string): Plugin => ({
   name: 'keep-locations',
   transform: {
     filter: { code: 'import.meta.url' },
@@ -37,12 +30,8 @@ const keepLocations = (folder) => ({
   },
 });
 
-/**
- * Nest loads these where it finds them. Installed beside an application, it would find that application's versions.
- *
- * @type {import('rolldown').Plugin}
- */
-const withoutOptionalPackages = {
+/** Nest loads these where it finds them. Installed beside an application, it would find that application's versions. */
+const withoutOptionalPackages: Plugin = {
   name: 'without-optional-packages',
   resolveId: { filter: { id: /^@nestjs\/(microservices|websockets)/ }, handler: () => '\0absent' },
   load: {
@@ -51,17 +40,12 @@ const withoutOptionalPackages = {
   },
 };
 
-/**
- * @param {string} folder of the repository, and of the package
- * @param {readonly string[]} programs
- */
-async function bundle(folder, programs) {
+/** @param folder of the repository, and of the package */
+async function bundle(folder: string, programs: readonly string[]) {
   const source = path.join(root, folder);
   const bundled = await rolldown({
     input: programs.map((name) => path.join(source, name)),
     platform: 'node',
-    // A native package loads its library from its own folder.
-    external: Object.keys(dependencies).filter((name) => name.startsWith('@node-rs/')),
     plugins: [keepLocations(source), withoutOptionalPackages, licenceNotices, recordPackages],
     // Nest imports its optional packages only where they are used.
     checks: { unresolvedImport: false },
@@ -70,12 +54,11 @@ async function bundle(folder, programs) {
   await bundled.close();
 }
 
-/** @param {string} from @param {string} [to] */
-const copy = (from, to = from) =>
+const copy = (from: string, to: string = from) =>
   cpSync(path.resolve(root, from), path.join(target, to), { recursive: true });
 
-/** The programs read their version from such a file. @param {string} folder */
-function writeManifest(folder, fields = {}) {
+/** The programs read their version from such a file. */
+function writeManifest(folder: string, fields = {}) {
   mkdirSync(path.join(target, folder), { recursive: true });
   writeFileSync(
     path.join(target, folder, 'package.json'),
@@ -98,12 +81,16 @@ function copySwaggerUi() {
   return path.relative(root, path.dirname(manifest));
 }
 
-/** Replaces the records of all bundles with one bill of materials. @param {string} copied a further package */
-function writeBillOfMaterials(copied) {
+/**
+ * Replaces the records of all bundles with one bill of materials.
+ *
+ * @param copied a further package
+ */
+function writeBillOfMaterials(copied: string) {
   const records = readdirSync(target, { recursive: true, encoding: 'utf8' })
     .filter((file) => path.basename(file) === recordName)
     .map((file) => path.join(target, file));
-  const bundled = records.flatMap((file) => /** @type {string[]} */ (JSON.parse(readFileSync(file, 'utf8'))));
+  const bundled = records.flatMap((file) => JSON.parse(readFileSync(file, 'utf8')) as string[]);
   writeFileSync(path.join(target, 'sbom.cdx.json'), billOfMaterials(root, [...bundled, copied]));
   for (const file of records) rmSync(file);
 }
@@ -121,7 +108,10 @@ await Promise.all([
     'reset-admin.js',
     'restore.js',
   ]),
-  bundle('tools/launcher', launcherPrograms.map((name) => `${name}.ts`)),
+  bundle(
+    'tools/launcher',
+    launcherPrograms.map((name) => `${name}.ts`),
+  ),
   bundle('tools/demo/dist', ['main.js', 'outage.js']),
 ]);
 for (const folder of ['apps/admin/dist', 'apps/cli/dist', 'libs/client/dist', 'apps/api/dist/http/docs-page'])

@@ -7,22 +7,29 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { Enums, Models, Serialize, SPDX, Spec } from '@cyclonedx/cyclonedx-library';
 
-/**
- * @typedef {{ name?: string, version: string, license?: string, integrity?: string, os?: string[] }} Identity
- * @typedef {Identity & Partial<Record<'dependencies' | 'optionalDependencies', Record<string, string>>>} LockedPackage
- * @typedef {Record<string, LockedPackage>} Packages the lockfile's entries by their place, such as `node_modules/zod`
- */
+interface Identity {
+  name?: string;
+  version: string;
+  license?: string;
+  integrity?: string;
+  os?: string[];
+}
 
-/** @param {Packages} packages @param {string} place */
-function lockedAt(packages, place) {
+type LockedPackage = Identity &
+  Partial<Record<'dependencies' | 'optionalDependencies', Record<string, string>>>;
+
+/** The lockfile's entries by their place, such as `node_modules/zod`. */
+type Packages = Record<string, LockedPackage>;
+
+function lockedAt(packages: Packages, place: string) {
   const locked = packages[place];
   if (locked === undefined)
     throw new Error(`${place} is bundled, but is not in package-lock.json. Run npm ci.`);
   return { ...locked, name: locked.name ?? place.replace(/.*node_modules\//, '') };
 }
 
-/** The places in which Node finds the dependencies of a package. @param {Packages} packages @param {string} place */
-function dependenciesOf(packages, place) {
+/** The places in which Node finds the dependencies of a package. */
+function dependenciesOf(packages: Packages, place: string) {
   const { dependencies, optionalDependencies } = lockedAt(packages, place);
   const folders = ['', ...place.split('/').map((_, index, parts) => parts.slice(0, index + 1).join('/'))];
   return Object.keys({ ...dependencies, ...optionalDependencies }).flatMap(
@@ -33,25 +40,22 @@ function dependenciesOf(packages, place) {
   );
 }
 
-/** @param {string} text */
-function licenceOf(text) {
+function licenceOf(text: string) {
   if (/ (OR|AND|WITH) /.test(text)) return new Models.LicenseExpression(text);
   const Licence = SPDX.isSupportedSpdxId(text) ? Models.SpdxLicense : Models.NamedLicense;
   return new Licence(text);
 }
 
-/** @param {string} fullName */
-function libraryNamed(fullName) {
+function libraryNamed(fullName: string) {
   const library = new Models.Component(Enums.ComponentType.Library, path.basename(fullName));
   if (fullName.startsWith('@')) library.group = path.dirname(fullName);
   return library;
 }
 
-/** @param {Identity & { name: string }} identity */
-const purlOf = ({ name, version }) => `pkg:npm/${name.replace('@', '%40')}@${encodeURIComponent(version)}`;
+const purlOf = ({ name, version }: Identity & { name: string }) =>
+  `pkg:npm/${name.replace('@', '%40')}@${encodeURIComponent(version)}`;
 
-/** @param {Identity & { name: string }} identity */
-function componentOf(identity) {
+function componentOf(identity: Identity & { name: string }) {
   const { name, version, license, integrity, os } = identity;
   const component = libraryNamed(name);
   component.version = version;
@@ -68,10 +72,8 @@ function componentOf(identity) {
 /**
  * Swagger UI comes as a bundle, and names its parts without their versions. They get no package URL, because one without
  * a version stands for all versions.
- *
- * @param {string} folder
  */
-function partsOfSwaggerUi(folder) {
+function partsOfSwaggerUi(folder: string) {
   const names = readFileSync(path.join(folder, 'log.bundle-sizes.swagger-ui.txt'), 'utf8').match(
     /[@\w][\w./-]*(?=: )/g,
   );
@@ -82,26 +84,26 @@ function partsOfSwaggerUi(folder) {
   });
 }
 
-/** A UUID of version 8, so that the same packages give the same file. @param {string} content */
-const serialNumberOf = (content) =>
+/** A UUID of version 8, so that the same packages give the same file. */
+const serialNumberOf = (content: string) =>
   createHash('sha256')
     .update(content)
     .digest('hex')
     .replace(/^(.{8})(.{4})(.{3})(.{3})(.{12}).*/, 'urn:uuid:$1-$2-8$3-8$4-$5');
 
 /**
- * @param {string} root the repository
- * @param {readonly string[]} bundled the places of the packages that were bundled or copied
- * @returns {string} JSON that lists them, and the packages that npm installs beside Spool
+ * @param root the repository
+ * @param bundled the places of the packages that were bundled or copied
+ * @returns JSON that lists them, and the packages that npm installs beside Spool
  */
-export function billOfMaterials(root, bundled) {
-  const { packages } = /** @type {{ packages: Packages }} */ (
-    JSON.parse(readFileSync(path.join(root, 'package-lock.json'), 'utf8'))
-  );
+export function billOfMaterials(root: string, bundled: readonly string[]): string {
+  const { packages } = JSON.parse(readFileSync(path.join(root, 'package-lock.json'), 'utf8')) as {
+    packages: Packages;
+  };
   const installed = new Set(dependenciesOf(packages, ''));
   for (const place of installed) for (const next of dependenciesOf(packages, place)) installed.add(next);
   const places = new Set([...bundled, ...installed]);
-  const purlAt = (/** @type {string} */ place) => purlOf(lockedAt(packages, place));
+  const purlAt = (place: string) => purlOf(lockedAt(packages, place));
   // One version of a package may be in several places.
   const components = new Map(
     [...places].map((place) => [purlAt(place), componentOf(lockedAt(packages, place))]),

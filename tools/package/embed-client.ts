@@ -13,23 +13,20 @@ const entries = [
   { subpath: '/testing', built: 'testing/memory-spool.js', name: 'client-testing' },
 ];
 
-/** @param {(name: string) => string} load @param {string[]} installed @param {string} copy */
-const firstThatLoads = (load, installed, copy) =>
+const firstThatLoads = (load: (name: string) => string, installed: string[], copy: string) =>
   [
     ...installed.map((name) => `  try {\n    return ${load(name)};\n  } catch {}`),
     `  return ${load(copy)};`,
   ].join('\n');
 
 /** Of several `export *` with the same names, TypeScript takes the first that it finds, and reports the others. */
-const declarations = (/** @type {string[]} */ modules) =>
+const declarations = (modules: string[]) =>
   modules.map((name) => `// @ts-ignore\nexport * from '${name}';\n`).join('');
 
-/** @param {(typeof entries)[number]} entry @param {string} client the project of the client, built */
-async function filesOf({ subpath, built, name }, client) {
+/** @param client the project of the client, built */
+async function filesOf({ subpath, built, name }: (typeof entries)[number], client: string) {
   const installed = [`@spool/client${subpath}`, `spool/client${subpath}`];
-  const names = Object.keys(
-    /** @type {object} */ (await import(pathToFileURL(path.join(client, 'dist', built)).href)),
-  );
+  const names = Object.keys((await import(pathToFileURL(path.join(client, 'dist', built)).href)) as object);
   const [esm, cjs] = [`../embedded/${built}`, `../../embedded/cjs/${built}`];
   return {
     [`${name}.js`]: `async function load() {\n${firstThatLoads((from) => `await import('${from}')`, installed, esm)}\n}\nexport const { ${names.join(', ')} } = await load();\n`,
@@ -40,10 +37,10 @@ async function filesOf({ subpath, built, name }, client) {
 }
 
 /**
- * @param {string} folder the contents of the tarball
- * @param {string} client the project of the client, built
+ * @param folder the contents of the tarball
+ * @param client the project of the client, built
  */
-export async function embedClient(folder, client) {
+export async function embedClient(folder: string, client: string) {
   const dist = path.join(folder, 'dist');
   for (const name of readdirSync(dist, { recursive: true, encoding: 'utf8' })) {
     if (!/\.(js|d\.ts)$/.test(name)) continue;
@@ -63,11 +60,13 @@ export async function embedClient(folder, client) {
 }
 
 /**
- * @template {{ files: string[], exports?: object }} Manifest
- * @param {Manifest} manifest of `@spool/nestjs`
- * @param {{ dependencies?: object }} client the manifest of the client
+ * @param manifest of `@spool/nestjs`
+ * @param client the manifest of the client
  */
-export const withEmbeddedClient = (manifest, { dependencies }) => ({
+export const withEmbeddedClient = <Manifest extends { files: string[]; exports?: object }>(
+  manifest: Manifest,
+  { dependencies }: { dependencies?: object },
+) => ({
   ...manifest,
   files: [...manifest.files, 'embedded'],
   exports: {

@@ -2,10 +2,10 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from '@jest/globals';
-import { findFreePort } from '@spool/test-bed/replica.js';
+import { findFreePort } from '../system/free-port.ts';
 import { chromium } from 'playwright-core';
-import { endStarter, start, stop } from './installed-server.js';
-import { run } from './support.js';
+import { endStarter, start, stop } from './installed-server.ts';
+import { run } from './support.ts';
 
 /** Works the thread until it is empty. The first step dies unless the program is told that it is mended. */
 const worker = `

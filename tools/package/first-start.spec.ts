@@ -3,9 +3,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, expect, it, jest } from '@jest/globals';
 import { findFreePort } from '@spool/test-bed/replica.js';
-import { start, stopAll } from './installed-server.js';
-import { installAsInManual, npmVersion, setUpPinnedNpm } from './pinned-npm.js';
-import { makeProject, packAll, run } from './support.js';
+import { start, stopAll } from './installed-server.ts';
+import { installAsInManual, npmVersion, setUpPinnedNpm } from './pinned-npm.ts';
+import { makeProject, packAll, run } from './support.ts';
 
 jest.setTimeout(600_000);
 

@@ -2,10 +2,10 @@
 import { cpSync, existsSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, expect, it, jest } from '@jest/globals';
-import { expectToWork } from './expect-to-work.js';
-import { stopAll } from './installed-server.js';
-import { installAsInManual, npmVersion, setUpPinnedNpm } from './pinned-npm.js';
-import { makeProject, root, run } from './support.js';
+import { expectToWork } from './expect-to-work.ts';
+import { stopAll } from './installed-server.ts';
+import { installAsInManual, npmVersion, setUpPinnedNpm } from './pinned-npm.ts';
+import { makeProject, root, run } from './support.ts';
 
 jest.setTimeout(900_000);
 

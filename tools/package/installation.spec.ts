@@ -2,9 +2,9 @@ import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { findFreePort } from '@spool/test-bed/replica.js';
-import { expectToWork } from './expect-to-work.js';
-import { endStarter, start, stopAll } from './installed-server.js';
-import { expectLicenceAndLinks, makeProject, packAll, run } from './support.js';
+import { expectToWork } from './expect-to-work.ts';
+import { endStarter, start, stopAll } from './installed-server.ts';
+import { expectLicenceAndLinks, makeProject, packAll, run } from './support.ts';
 
 jest.setTimeout(900_000);
 

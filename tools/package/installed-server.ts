@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from '@jest/globals';
-import { userEnvironment } from './support.js';
+import { userEnvironment } from './support.ts';
 
 const servers = new Set<ChildProcess>();
 

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { expectLicenceAndLinks, makeProject, packAll, root, run } from './support.js';
+import { expectLicenceAndLinks, makeProject, packAll, root, run } from './support.ts';
 
 jest.setTimeout(600_000);
 

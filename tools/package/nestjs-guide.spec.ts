@@ -8,7 +8,7 @@ import { findFreePort } from '@spool/test-bed/replica.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { codeBlocksOf } from '@spool/test-bed/support/manual.js';
 import { createTestDatabase, forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
-import { makeProject, packAll, root, run, userEnvironment } from './support.js';
+import { makeProject, packAll, root, run, userEnvironment } from './support.ts';
 
 jest.setTimeout(600_000);
 

@@ -7,7 +7,12 @@ import path from 'node:path';
 import { importFromService } from '../build/built-service.ts';
 import { runQuietly } from '../system/processes.ts';
 
-/** @typedef {{ root: string, version: string, destination: string, signal: AbortSignal }} Build */
+interface Build {
+  root: string;
+  version: string;
+  destination: string;
+  signal: AbortSignal;
+}
 
 const tools = [
   { title: 'Python 3.15 or newer with pip, for the wheel', command: ['python3', '-m', 'pip', '--version'] },
@@ -27,16 +32,11 @@ export function requireTools() {
   );
 }
 
-/**
- * Runs `work` in a temporary copy of a folder, without the leftovers of earlier builds.
- *
- * @param {string} source
- * @param {(copy: string) => Promise<void>} work
- */
-async function inCopyOf(source, work) {
+/** Runs `work` in a temporary copy of a folder, without the leftovers of earlier builds. */
+async function inCopyOf(source: string, work: (copy: string) => Promise<void>) {
   const copy = mkdtempSync(path.join(tmpdir(), 'spool-source-'));
   try {
-    const filter = (/** @type {string} */ file) =>
+    const filter = (file: string) =>
       !/^(\..+|target|dist|__pycache__)$/.test(path.basename(path.relative(source, file)));
     cpSync(source, copy, { recursive: true, filter });
     await work(copy);
@@ -45,8 +45,7 @@ async function inCopyOf(source, work) {
   }
 }
 
-/** @param {Build} build */
-const buildWheel = ({ root, destination, signal }) =>
+const buildWheel = ({ root, destination, signal }: Build) =>
   inCopyOf(path.join(root, 'sdks/python'), (cwd) =>
     runQuietly('python3', ['-m', 'pip', 'wheel', '--no-deps', '--wheel-dir', destination, '.'], {
       cwd,
@@ -54,8 +53,7 @@ const buildWheel = ({ root, destination, signal }) =>
     }),
   );
 
-/** @param {Build} build */
-const buildMavenRepository = ({ root, version, destination, signal }) =>
+const buildMavenRepository = ({ root, version, destination, signal }: Build) =>
   inCopyOf(path.join(root, 'sdks/java'), async (cwd) => {
     // Only this property outranks a company's repository in `settings.xml`. Maven decodes an encoded path as Latin-1.
     const repository = `-DaltReleaseDeploymentRepository=packages::file://${path.join(destination, 'maven')}`;
@@ -66,45 +64,35 @@ const buildMavenRepository = ({ root, version, destination, signal }) =>
     await runQuietly('jar', archive, { cwd: destination, signal });
   });
 
-/** @param {Build} build */
-const buildChart = ({ root, version, destination, signal }) =>
+const buildChart = ({ root, version, destination, signal }: Build) =>
   inCopyOf(path.join(root, 'docker/helm/spool'), async (cwd) => {
     await runQuietly('helm', ['package', '.'], { cwd, signal });
     // Helm gives the chart the same file name as npm gives the server.
     cpSync(path.join(cwd, `spool-${version}.tgz`), path.join(destination, `spool-chart-${version}.tgz`));
   });
 
-/** @param {Build} build */
-async function writeOpenApi({ version, destination }) {
-  const { openApiDocument } = /** @type {{ openApiDocument: () => object }} */ (
-    await importFromService('http/openapi.js')
-  );
+async function writeOpenApi({ version, destination }: Build) {
+  const { openApiDocument } = (await importFromService('http/openapi.js')) as {
+    openApiDocument: () => object;
+  };
   const text = `${JSON.stringify(openApiDocument(), null, 2)}\n`;
   writeFileSync(path.join(destination, `spool-openapi-${version}.json`), text);
 }
 
-/**
- * Writes the format of `sha256sum`. The folder `maven` has Maven's own checksums.
- *
- * @param {string} folder
- */
-function writeChecksums(folder) {
+/** Writes the format of `sha256sum`. The folder `maven` has Maven's own checksums. */
+function writeChecksums(folder: string) {
   const names = readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
     entry.isFile() ? entry.name : [],
   );
-  const lineOf = (/** @type {string} */ name) =>
+  const lineOf = (name: string) =>
     `${createHash('sha256')
       .update(readFileSync(path.join(folder, name)))
       .digest('hex')}  ${name}\n`;
   writeFileSync(path.join(folder, 'SHA256SUMS'), names.sort().map(lineOf).join(''));
 }
 
-/**
- * Adds the other packages to the npm tarballs in `destination`, and then the checksums of all.
- *
- * @param {Build} build
- */
-export async function addOtherPackages(build) {
+/** Adds the other packages to the npm tarballs in `destination`, and then the checksums of all. */
+export async function addOtherPackages(build: Build) {
   for (const add of [buildWheel, buildChart, writeOpenApi, buildMavenRepository]) await add(build);
   writeChecksums(build.destination);
 }

@@ -28,12 +28,13 @@ const projects = ['.', 'libs/client', 'libs/nestjs', 'apps/cli'];
 /** These name projects and tools of the repository, which an installation does not have. */
 const unshipped = new Set(['scripts', 'devDependencies', 'workspaces', 'overrides', 'nx', '@spool/source']);
 
-/** @param {string} project */
-function readManifest(project) {
+function readManifest(project: string) {
   const text = readFileSync(path.join(root, project, 'package.json'), 'utf8');
-  return /** @type {{ version: string, files: string[], dependencies?: object }} */ (
-    JSON.parse(text, (name, /** @type {unknown} */ value) => (unshipped.has(name) ? undefined : value))
-  );
+  return JSON.parse(text, (name, value: unknown) => (unshipped.has(name) ? undefined : value)) as {
+    version: string;
+    files: string[];
+    dependencies?: object;
+  };
 }
 
 const inlineLink = /\[([^\]\n]+)\]\(([^\s:#)]+)(?:#[^\s)]*)?\)/g;
@@ -42,16 +43,14 @@ const linkDefinition = /^\[([^\]\n]+)\]: ([^\s:#]+)(?:[# ].*)?\n/gm;
 /**
  * A link to a file that the package does not have becomes its text, with the file's place in the repository.
  *
- * @param {string} folder the contents of the tarball
- * @param {string} project
+ * @param folder the contents of the tarball
  */
-function replaceOutsideLinks(folder, project) {
+function replaceOutsideLinks(folder: string, project: string) {
   const pages = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
     (name) => name.endsWith('.md') && !name.startsWith('dist/'),
   );
   for (const page of pages) {
-    /** @type {(link: string, label: string, target: string) => string} */
-    const replacementOf = (link, label, target) => {
+    const replacementOf = (link: string, label: string, target: string): string => {
       const file = path.join(path.dirname(page), target);
       if (!file.startsWith('..') && existsSync(path.join(folder, file))) return link;
       return `${label} (\`${path.join(project, file)}\` in the repository)`;
@@ -66,11 +65,7 @@ function replaceOutsideLinks(folder, project) {
   }
 }
 
-/**
- * @param {string} project
- * @param {{ destination: string, signal: AbortSignal }} options
- */
-async function pack(project, { destination, signal }) {
+async function pack(project: string, { destination, signal }: { destination: string; signal: AbortSignal }) {
   let manifest = readManifest(project);
   const folder = mkdtempSync(path.join(tmpdir(), 'spool-package-'));
   try {
@@ -89,12 +84,16 @@ async function pack(project, { destination, signal }) {
   }
 }
 
-/**
- * Builds in an empty folder, so that the checksums cover no older or foreign file of the destination.
- *
- * @param {{ destination: string, signal: AbortSignal, hasAll: boolean }} options
- */
-async function packInto({ destination, signal, hasAll }) {
+/** Builds in an empty folder, so that the checksums cover no older or foreign file of the destination. */
+async function packInto({
+  destination,
+  signal,
+  hasAll,
+}: {
+  destination: string;
+  signal: AbortSignal;
+  hasAll: boolean;
+}) {
   const folder = mkdtempSync(path.join(tmpdir(), 'spool-packages-'));
   try {
     const build = { root, version: readManifest('.').version, destination: folder, signal };

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { afterAll, beforeAll, expect } from '@jest/globals';
 import { codeOf } from '@spool/test-bed/support/manual.js';
-import { makeProject, run, userEnvironment } from './support.js';
+import { makeProject, run, userEnvironment } from './support.ts';
 
 const oldestNpm = '10.9.11';
 const newestNpm = '12.2.3';

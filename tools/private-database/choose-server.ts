@@ -9,6 +9,8 @@ import {
   firstOfEachKind,
   serverKinds,
   unpackServer,
+  type DatabaseServer,
+  type OnUnfit,
 } from './find-server.ts';
 import {
   compareVersions,
@@ -17,41 +19,33 @@ import {
   nameOf,
   newestLineAfter,
   upgradeOf,
+  type ServerKind,
+  type ServerVersion,
 } from './server-versions.ts';
 
-/** @typedef {import('./find-server.ts').DatabaseServer} DatabaseServer */
-/** @typedef {import('./server-versions.ts').ServerKind} ServerKind */
-/** @typedef {import('./server-versions.ts').ServerVersion} ServerVersion */
+/** Where servers come from. */
+interface Machine {
+  /** The binary that the user named. */
+  named: string | undefined;
+  find: typeof findAllServers;
+  /** Undefined on a system without Debian's packages. */
+  unpack: typeof unpackPackages | undefined;
+}
 
-/**
- * Where servers come from.
- *
- * @typedef {object} Machine
- * @property {string | undefined} named the binary that the user named
- * @property {typeof findAllServers} find
- * @property {typeof unpackPackages | undefined} unpack undefined on a system without Debian's packages
- */
-
-/** @returns {Machine} */
-const thisMachine = () => ({
+const thisMachine = (): Machine => ({
   named: process.env['SPOOL_MYSQLD'] || undefined,
   find: findAllServers,
   unpack: existsSync('/etc/debian_version') ? unpackPackages : undefined,
 });
 
-/**
- * @param {NodeJS.Platform} platform
- * @param {ServerKind} kind
- * @param {string} [line] where the newest version does not do
- */
-function packageOf(platform, kind, line) {
+/** @param line where the newest version does not do */
+function packageOf(platform: NodeJS.Platform, kind: ServerKind, line?: string) {
   if (platform === 'darwin') return `brew install ${kind}${line === undefined ? '' : `@${line}`}`;
   return `the package ${kind}-server${line === undefined ? '' : ` of such a version`}`;
 }
 
-/** @param {NodeJS.Platform} platform */
 export const installAdvice = (
-  platform,
+  platform: NodeJS.Platform,
 ) => `Spool keeps its tasks in MySQL or MariaDB, and this machine has no suitable server. Do one of these:
   1. install one: ${packageOf(platform, 'mariadb')}; Spool starts a private server
   2. set DATABASE_URL=mysql://user:password@host:3306/name to a running server
@@ -61,11 +55,9 @@ SPOOL_MYSQLD=/path/to/mariadbd names a server in an unusual place.`;
 /**
  * The advice for existing data. It names no other database, since that would lack the data.
  *
- * @param {string} directory
- * @param {ServerVersion} last the server that last ran over the data
- * @param {NodeJS.Platform} platform
+ * @param last the server that last ran over the data
  */
-export function upgradeAdvice(directory, last, platform) {
+export function upgradeAdvice(directory: string, last: ServerVersion, platform: NodeJS.Platform) {
   const oldest = nameOf({ ...last, version: upgradeOf(last) ?? lineOf(last.version) });
   const newestLine = newestLineAfter(last);
   return (
@@ -78,22 +70,16 @@ export function upgradeAdvice(directory, last, platform) {
 /**
  * Notes the server that has run over the data, so that no later start chooses one of an older line.
  *
- * @param {string} directory the folder of the private database
- * @param {ServerVersion} server
+ * @param directory the folder of the private database
  */
-export const noteServer = (directory, { kind, version }) =>
+export const noteServer = (directory: string, { kind, version }: ServerVersion) =>
   writeFileSync(path.join(directory, `version-${kind}`), version);
 
-/** @param {string} file */
-const versionIn = (file) =>
+const versionIn = (file: string) =>
   existsSync(file) ? /^\d+\.\d+\.\d+/.exec(readFileSync(file, 'utf8'))?.[0] : undefined;
 
-/**
- * The last version in MySQL's own record, which also has the starts that Spool has not noted.
- *
- * @param {string} dataDirectory
- */
-function recordedVersionOf(dataDirectory) {
+/** The last version in MySQL's own record, which also has the starts that Spool has not noted. */
+function recordedVersionOf(dataDirectory: string) {
   const file = path.join(dataDirectory, 'mysql_upgrade_history');
   if (!existsSync(file)) return undefined;
   return [...readFileSync(file, 'utf8').matchAll(/"version":\s*"(\d+\.\d+\.\d+)/g)].at(-1)?.[1];
@@ -103,11 +89,10 @@ function recordedVersionOf(dataDirectory) {
  * The server that last ran over the data. Without a note or a record, that is the first one of its kind: a server that
  * is too old for this version may have served an earlier one.
  *
- * @param {string} directory
- * @param {readonly ServerVersion[]} tooOld the servers that were passed over, in order of preference
- * @returns {ServerVersion | undefined} undefined where there is no data
+ * @param tooOld the servers that were passed over, in order of preference
+ * @returns undefined where there is no data
  */
-function lastServerOf(directory, tooOld) {
+function lastServerOf(directory: string, tooOld: readonly ServerVersion[]): ServerVersion | undefined {
   const kind = serverKinds.find((candidate) => existsSync(path.join(directory, `data-${candidate}`)));
   if (kind === undefined) return undefined;
   const known = [
@@ -122,22 +107,20 @@ function lastServerOf(directory, tooOld) {
 }
 
 /**
- * @param {ServerVersion} last the server that last ran over the data
- * @param {string} version
- * @returns {string[]} the lines that must run over the data before that version can
+ * @param last the server that last ran over the data
+ * @returns the lines that must run over the data before that version can
  */
-function linesBetween(last, version) {
+function linesBetween(last: ServerVersion, version: string): string[] {
   const line = newestLineAfter(last);
   if (line === undefined || !isOfOlderLine(line, version)) return [];
   return [line, ...linesBetween({ ...last, version: line }, version)];
 }
 
 /**
- * @param {ServerVersion} last the server that last ran over the data
- * @param {ServerVersion} next
- * @returns {string | undefined} why the next one cannot take the data over
+ * @param last the server that last ran over the data
+ * @returns why the next one cannot take the data over
  */
-function obstacleOf(last, next) {
+function obstacleOf(last: ServerVersion, next: ServerVersion): string | undefined {
   if (isOfOlderLine(next.version, last.version)) return 'is older than the data';
   const skipped = linesBetween(last, next.version);
   if (skipped.length === 0) return undefined;
@@ -149,19 +132,17 @@ function obstacleOf(last, next) {
  * Chooses the server for the private database, and creates its data when missing. Existing data keeps its kind of
  * server, and goes to an older line only where the user names it. Where no installed server works, one is unpacked.
  *
- * @param {string} directory the folder of the private database
- * @param {(message: string) => void} report
- * @param {Machine} [machine]
- * @returns {Promise<DatabaseServer>}
+ * @param directory the folder of the private database
  * @throws an error that names the cause for each server, and says which one to install
  */
-export async function chooseServer(directory, report, { named, find, unpack } = thisMachine()) {
-  /** @type {string[]} */
-  const causes = [];
-  /** @type {ServerVersion[]} */
-  const tooOld = [];
-  /** @type {import('./find-server.ts').OnUnfit} */
-  const onUnfit = (cause, server) => {
+export async function chooseServer(
+  directory: string,
+  report: (message: string) => void,
+  { named, find, unpack }: Machine = thisMachine(),
+): Promise<DatabaseServer> {
+  const causes: string[] = [];
+  const tooOld: ServerVersion[] = [];
+  const onUnfit: OnUnfit = (cause, server) => {
     causes.push(cause);
     if (server !== undefined) tooOld.push(server);
   };
@@ -173,7 +154,7 @@ export async function chooseServer(directory, report, { named, find, unpack } = 
   const installed = find({ named: [named], onUnfit });
   const last = lastServerOf(directory, tooOld);
 
-  const isWorking = async (/** @type {DatabaseServer} */ server) => {
+  const isWorking = async (server: DatabaseServer) => {
     if (last !== undefined && last.kind !== server.kind) return false;
     const obstacle = last === undefined || server.binary === named ? undefined : obstacleOf(last, server);
     if (obstacle !== undefined) {

@@ -14,15 +14,10 @@ import {
 } from 'node:fs';
 import path from 'node:path';
 import { causeInLog } from './server-log.ts';
+import type { DatabaseServer } from './find-server.ts';
 
-/** @typedef {import('./find-server.ts').DatabaseServer} DatabaseServer */
-
-/**
- * The options of every start. `--no-defaults` must come first.
- *
- * @param {DatabaseServer} server
- */
-export const commonOptions = ({ baseDirectory }) => [
+/** The options of every start. `--no-defaults` must come first. */
+export const commonOptions = ({ baseDirectory }: DatabaseServer) => [
   '--no-defaults',
   // A server refuses to run as root without this option; other users must not name a user.
   ...(process.getuid?.() === 0 ? ['--user=root'] : []),
@@ -33,13 +28,19 @@ export const commonOptions = ({ baseDirectory }) => [
  * Creates the data directory when missing. It is created under another name and renamed at the end, so that an
  * interrupted start leaves no incomplete data.
  *
- * @param {DatabaseServer} server
- * @param {{ dataDirectory: string, logFile: string, options?: readonly string[] }} files `options`: settings that the
- *   data keeps for good, such as the page size
- * @param {string} [template] an initialised data directory to copy
+ * @param files `options`: settings that the data keeps for good, such as the page size
+ * @param template an initialised data directory to copy
  * @throws an error with the cause when the server cannot initialise it
  */
-export async function createData(server, { dataDirectory, logFile, options = [] }, template) {
+export async function createData(
+  server: DatabaseServer,
+  {
+    dataDirectory,
+    logFile,
+    options = [],
+  }: { dataDirectory: string; logFile: string; options?: readonly string[] },
+  template?: string,
+) {
   if (existsSync(dataDirectory)) return;
   const unfinished = `${dataDirectory}.unfinished`;
   rmSync(unfinished, { recursive: true, force: true });
@@ -58,10 +59,8 @@ const systemScripts = ['system_tables', 'performance_tables', 'system_tables_dat
 /**
  * The SQL that creates MariaDB's system tables. `mariadb-install-db` sends the same, but it needs programs of the client
  * package and fails in a path with a space.
- *
- * @param {DatabaseServer} server
  */
-function systemTablesOf({ binary }) {
+function systemTablesOf({ binary }: DatabaseServer) {
   const prefix = path.resolve(realpathSync(binary), '..', '..');
   const folders = [prefix, '/usr'].flatMap((base) =>
     ['share/mariadb', 'share/mysql', 'share'].map((folder) => path.join(base, folder)),
@@ -79,13 +78,12 @@ function systemTablesOf({ binary }) {
   return [head, ...files.map((file) => readFileSync(file, 'utf8'))].join('\n');
 }
 
-/**
- * @param {DatabaseServer} server
- * @param {string} dataDirectory
- * @param {string} logFile
- * @param {readonly string[]} settings
- */
-async function initialise(server, dataDirectory, logFile, settings) {
+async function initialise(
+  server: DatabaseServer,
+  dataDirectory: string,
+  logFile: string,
+  settings: readonly string[],
+) {
   const isMariaDb = server.kind === 'mariadb';
   const input = isMariaDb ? systemTablesOf(server) : '';
   const temporary = `${dataDirectory}.tmp`;
@@ -93,8 +91,7 @@ async function initialise(server, dataDirectory, logFile, settings) {
   options.push(...settings, isMariaDb ? '--bootstrap' : '--initialize-insecure');
   mkdirSync(temporary, { recursive: true, mode: 0o700 });
   const log = openSync(logFile, 'w', 0o600);
-  /** @type {Promise<string | number>} */
-  const exit = new Promise((resolve) => {
+  const exit = new Promise<string | number>((resolve) => {
     const child = spawn(server.binary, options, { env: server.environment, stdio: ['pipe', log, log] });
     // A server that ends early reports the reason in its log.
     child.stdin?.on('error', () => {}).end(input);

@@ -6,9 +6,21 @@ import { createData } from './create-data.ts';
 import { findTestServers } from '../testing/find-test-servers.ts';
 import { killServer, startServer, stopServer } from './server-process.ts';
 import { compareVersions } from './server-versions.ts';
+import type { PrivateDatabase } from './database-handle.ts';
+import type { DatabaseServer } from './find-server.ts';
 
-/** @typedef {import('./find-server.ts').DatabaseServer} DatabaseServer */
-/** @typedef {import('./disposable-database.ts').PrivateDatabase} PrivateDatabase */
+export interface PrivateDatabaseOptions {
+  /** The folder of data, log and socket. A second start in the same folder finds the data of the first. */
+  directory: string;
+  /** Default: the kind that the environment variable `SPOOL_TEST_SERVER` names, else the first on this machine. */
+  server?: 'mariadb' | 'mysql' | 'oceanbase';
+  /** Default: a free port. */
+  port?: number;
+  /** Added to the server's command line. */
+  options?: readonly string[];
+  /** Added to the server's environment. */
+  environment?: Readonly<Record<string, string>>;
+}
 
 const accounts = [
   "CREATE USER IF NOT EXISTS 'root'@'127.0.0.1' IDENTIFIED BY ''",
@@ -22,10 +34,9 @@ export const templatesVariable = 'SPOOL_TEST_DATA_TEMPLATES';
 /**
  * Initialises a data directory that the servers of a test run copy: initialising takes MySQL seconds.
  *
- * @param {DatabaseServer} server
- * @param {string} directory the folder of the templates
+ * @param directory the folder of the templates
  */
-export function createDataTemplate(server, directory) {
+export function createDataTemplate(server: DatabaseServer, directory: string) {
   const dataDirectory = path.join(directory, server.kind);
   return createData(server, { dataDirectory, logFile: `${dataDirectory}.log` });
 }
@@ -33,12 +44,17 @@ export function createDataTemplate(server, directory) {
 /**
  * Starts a server over the data in `directory`, which is created when missing.
  *
- * @param {DatabaseServer} server
- * @param {{ directory: string, port?: number, options?: readonly string[], templates?: string }} place `templates`: a
- *   folder of data templates
- * @returns {Promise<PrivateDatabase>}
+ * @param place `templates`: a folder of data templates
  */
-export async function startDisposableDatabase(server, { directory, port, options = [], templates }) {
+export async function startDisposableDatabase(
+  server: DatabaseServer,
+  {
+    directory,
+    port,
+    options = [],
+    templates,
+  }: { directory: string; port?: number; options?: readonly string[]; templates?: string },
+): Promise<PrivateDatabase> {
   const running = await startServer(server, {
     directory,
     statements: accounts,
@@ -59,12 +75,14 @@ export async function startDisposableDatabase(server, { directory, port, options
   };
 }
 
-/**
- * Starts a server of one kind, by default the kind of the current test run; see `disposable-database.d.mts`.
- *
- * @param {import('./disposable-database.ts').PrivateDatabaseOptions} options
- */
-export async function startPrivateDatabase({ directory, server, port, options = [], environment = {} }) {
+/** Starts a server of one kind, by default the kind of the current test run. */
+export async function startPrivateDatabase({
+  directory,
+  server,
+  port,
+  options = [],
+  environment = {},
+}: PrivateDatabaseOptions): Promise<PrivateDatabase> {
   const kind = server ?? process.env['SPOOL_TEST_SERVER'];
   if (kind === 'oceanbase') return startSeekdb({ directory, port });
   const servers = await findTestServers();
@@ -80,8 +98,8 @@ export async function startPrivateDatabase({ directory, server, port, options = 
   });
 }
 
-/** @param {Partial<Record<DatabaseServer['kind'], string>>} [oldest] */
-export const findServerKinds = async (oldest = {}) =>
+/** The kinds of server that this machine has, in the `oldest` version or a later one. */
+export const findServerKinds = async (oldest: Partial<Record<DatabaseServer['kind'], string>> = {}) =>
   (await findTestServers())
     .filter(({ kind, version }) => compareVersions(version, oldest[kind] ?? '') >= 0)
     .map(({ kind }) => kind);

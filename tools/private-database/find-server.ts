@@ -1,23 +1,23 @@
-/**
- * Finds MariaDB and MySQL servers on this machine; on Debian and Ubuntu unpacks one where none is installed.
- *
- * @typedef {import('./server-versions.ts').ServerKind} ServerKind
- * @typedef {import('./server-versions.ts').ServerVersion} ServerVersion
- * @typedef {(cause: string, tooOld?: ServerVersion) => void} OnUnfit
- *
- * @typedef {object} DatabaseServer
- * @property {ServerKind} kind
- * @property {string} version
- * @property {string} binary path of `mariadbd` or `mysqld`
- * @property {string} [baseDirectory] the `usr` folder of an unpacked server
- * @property {NodeJS.ProcessEnv} environment the environment to start its programs with
- */
+/** Finds MariaDB and MySQL servers on this machine; on Debian and Ubuntu unpacks one where none is installed. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, realpathSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { unpackedEnvironment, unpackPackages } from '../system/debian-packages.ts';
 import { withExclusiveLock } from '../system/processes.ts';
-import { nameOf, upgradeOf } from './server-versions.ts';
+import { nameOf, upgradeOf, type ServerKind, type ServerVersion } from './server-versions.ts';
+
+export type OnUnfit = (cause: string, tooOld?: ServerVersion) => void;
+
+export interface DatabaseServer {
+  kind: ServerKind;
+  version: string;
+  /** Path of `mariadbd` or `mysqld`. */
+  binary: string;
+  /** The `usr` folder of an unpacked server. */
+  baseDirectory?: string;
+  /** The environment to start its programs with. */
+  environment: NodeJS.ProcessEnv;
+}
 
 const serverNames = ['mariadbd', 'mysqld'];
 
@@ -27,8 +27,7 @@ const serverFolders = ['/usr/sbin', '/usr/local/sbin', '/usr/libexec'];
 /** Homebrew links no versioned formula, such as `mysql@8.4`, into PATH. */
 const homebrewFolders = ['/opt/homebrew/opt', '/usr/local/opt', '/home/linuxbrew/.linuxbrew/opt'];
 
-/** @type {readonly ServerKind[]} */
-export const serverKinds = ['mariadb', 'mysql'];
+export const serverKinds: readonly ServerKind[] = ['mariadb', 'mysql'];
 
 /** Package sets with a server but without its system service, in releases of Debian and Ubuntu. */
 const packageSets = {
@@ -40,27 +39,28 @@ const packageSets = {
  * Parses the output of `mysqld --version`. The name of the binary is not reliable: Debian's `mysqld` is a link to
  * MariaDB.
  *
- * @param {string} output
- * @returns {ServerVersion | undefined} undefined for another program
+ * @returns undefined for another program
  */
-export function parseServerVersion(output) {
+export function parseServerVersion(output: string): ServerVersion | undefined {
   const version = /\bVer (\d+\.\d+\.\d+)/.exec(output)?.[1];
   if (version === undefined) return undefined;
   return { kind: /mariadb/i.test(output) ? 'mariadb' : 'mysql', version };
 }
 
-/** @param {string} folder */
-const formulaFoldersIn = (folder) =>
+const formulaFoldersIn = (folder: string) =>
   (existsSync(folder) ? readdirSync(folder) : [])
     .filter((name) => /^(mariadb|mysql|percona-server)(@|$)/.test(name))
     .map((name) => path.join(folder, name, 'bin'));
 
 /**
- * @param {string} searchPath the environment's PATH
- * @param {readonly string[]} [formulaFolders] where Homebrew keeps its formulae
- * @returns {string[]} the paths of possibly installed servers, in order of preference
+ * @param searchPath the environment's PATH
+ * @param formulaFolders where Homebrew keeps its formulae
+ * @returns the paths of possibly installed servers, in order of preference
  */
-export function serverCandidates(searchPath, formulaFolders = homebrewFolders) {
+export function serverCandidates(
+  searchPath: string,
+  formulaFolders: readonly string[] = homebrewFolders,
+): string[] {
   const onPath = searchPath.split(path.delimiter).filter((folder) => folder !== '');
   const folders = [...onPath, ...serverFolders, ...formulaFolders.flatMap(formulaFoldersIn)];
   return serverNames.flatMap((name) => [...new Set(folders)].map((folder) => path.join(folder, name)));
@@ -69,13 +69,14 @@ export function serverCandidates(searchPath, formulaFolders = homebrewFolders) {
 /**
  * Runs a binary to find out its kind and version.
  *
- * @param {string} binary
- * @param {Pick<DatabaseServer, 'baseDirectory' | 'environment'>} [context]
- * @param {OnUnfit} [onUnfit]
- * @returns {DatabaseServer | undefined} undefined when it does not run or is too old
+ * @returns undefined when it does not run or is too old
  */
-export function inspectServer(binary, context = { environment: process.env }, onUnfit = () => {}) {
-  const options = { encoding: /** @type {const} */ ('utf8'), env: context.environment };
+export function inspectServer(
+  binary: string,
+  context: Pick<DatabaseServer, 'baseDirectory' | 'environment'> = { environment: process.env },
+  onUnfit: OnUnfit = () => {},
+): DatabaseServer | undefined {
+  const options = { encoding: 'utf8' as const, env: context.environment };
   const { status, stdout, stderr, error } = spawnSync(binary, ['--no-defaults', '--version'], options);
   const version = status === 0 ? parseServerVersion(stdout) : undefined;
   if (version === undefined) {
@@ -89,19 +90,25 @@ export function inspectServer(binary, context = { environment: process.env }, on
   return undefined;
 }
 
+interface Search {
+  /** Binaries that the user named. Each must be a supported server. */
+  named?: (string | undefined)[];
+  searchPath?: string;
+  /** Called for each installed server that is passed over. */
+  onUnfit?: OnUnfit;
+}
+
 /**
  * Finds every server: named ones first, then those on PATH.
  *
- * @param {object} [options]
- * @param {(string | undefined)[]} [options.named] binaries that the user named; each must be a supported server
- * @param {string} [options.searchPath]
- * @param {OnUnfit} [options.onUnfit] called for each installed server that is passed over
- * @returns {DatabaseServer[]}
  * @throws when a named binary is not a supported server
  */
-export function findAllServers({ named = [], searchPath = process.env['PATH'] ?? '', onUnfit } = {}) {
-  /** @type {OnUnfit} */
-  const refuse = (cause) => {
+export function findAllServers({
+  named = [],
+  searchPath = process.env['PATH'] ?? '',
+  onUnfit,
+}: Search = {}): DatabaseServer[] {
+  const refuse: OnUnfit = (cause) => {
     throw new Error(cause);
   };
   const namedServers = named.map((binary) => (binary ? inspectServer(binary, undefined, refuse) : undefined));
@@ -112,23 +119,14 @@ export function findAllServers({ named = [], searchPath = process.env['PATH'] ??
   return [...namedServers, ...installedServers].filter((server) => server !== undefined);
 }
 
-/** @param {readonly DatabaseServer[]} servers */
-export const firstOfEachKind = (servers) =>
+export const firstOfEachKind = (servers: readonly DatabaseServer[]) =>
   servers.filter((server) => server === servers.find(({ kind }) => kind === server.kind));
 
-/**
- * Finds at most one server of each kind.
- *
- * @param {Parameters<typeof findAllServers>[0]} [options]
- */
-export const findServers = (options) => firstOfEachKind(findAllServers(options));
+/** Finds at most one server of each kind. */
+export const findServers = (options?: Search) => firstOfEachKind(findAllServers(options));
 
-/**
- * @param {string} root the folder that a server was unpacked into
- * @param {OnUnfit} [onUnfit]
- * @returns {DatabaseServer | undefined}
- */
-export function findUnpackedServer(root, onUnfit) {
+/** @param root the folder that a server was unpacked into */
+export function findUnpackedServer(root: string, onUnfit?: OnUnfit): DatabaseServer | undefined {
   const binary = serverCandidates('', [])
     .map((candidate) => path.join(root, candidate))
     .find((file) => existsSync(file));
@@ -141,13 +139,17 @@ export function findUnpackedServer(root, onUnfit) {
  * Unpacks a server into `root`, once for all processes, or finds the one that is already there. Where the MariaDB of
  * the distribution is too old, its MySQL is tried. A server in `root` is replaced only by one that Spool runs on.
  *
- * @param {string} root
- * @param {{ kinds?: readonly ServerKind[], onUnfit?: OnUnfit, unpack?: typeof unpackPackages }} [options]
- * @returns {Promise<DatabaseServer | undefined>} undefined where the system is not Debian or Ubuntu, or offers no server
+ * @returns undefined where the system is not Debian or Ubuntu, or offers no server
  */
-export function unpackServer(root, { kinds = serverKinds, onUnfit, unpack = unpackPackages } = {}) {
-  /** @type {OnUnfit} */
-  const onUnfitOffer = (cause, tooOld) =>
+export function unpackServer(
+  root: string,
+  {
+    kinds = serverKinds,
+    onUnfit,
+    unpack = unpackPackages,
+  }: { kinds?: readonly ServerKind[]; onUnfit?: OnUnfit; unpack?: typeof unpackPackages } = {},
+): Promise<DatabaseServer | undefined> {
+  const onUnfitOffer: OnUnfit = (cause, tooOld) =>
     onUnfit?.(
       tooOld === undefined
         ? cause

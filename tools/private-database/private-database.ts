@@ -15,12 +15,16 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { identifyProcess, isAlive, isStillAlive } from '../system/process-identity.ts';
 import { withExclusiveLock } from '../system/processes.ts';
 import { chooseServer, noteServer } from './choose-server.ts';
-import { isGreeting, isInDoubt, startServer, stopServer } from './server-process.ts';
+import { isGreeting, isInDoubt, startServer, stopServer, type RunningServer } from './server-process.ts';
 import { nameOf } from './server-versions.ts';
 
-/** @typedef {import('./server-process.ts').RunningServer} RunningServer */
-/** @typedef {(message: string) => void} Report */
-/** @typedef {{ database: string, user: string, password: string, rootPassword: string }} Credentials */
+type Report = (message: string) => void;
+interface Credentials {
+  database: string;
+  user: string;
+  password: string;
+  rootPassword: string;
+}
 
 const watchIntervalMs = 500;
 const minRestartPauseMs = 1_000;
@@ -29,13 +33,14 @@ const maxRestartPauseMs = 60_000;
 /**
  * Starts the private database below `dataDirectory`, or joins the one that runs there, and restarts it when it ends.
  *
- * @param {string} dataDirectory
- * @param {{ report: Report, signal: AbortSignal }} options the signal ends the wait for other starts
- * @returns {Promise<{ url: string, release: () => Promise<void> }>} `release` stops the server unless another process
- *   uses it
+ * @param options the signal ends the wait for other starts
+ * @returns `release` stops the server unless another process uses it
  * @throws an error that says what to do
  */
-export async function usePrivateDatabase(dataDirectory, { report, signal }) {
+export async function usePrivateDatabase(
+  dataDirectory: string,
+  { report, signal }: { report: Report; signal: AbortSignal },
+): Promise<{ url: string; release: () => Promise<void> }> {
   const directory = path.join(dataDirectory, 'database');
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   const lock = path.join(directory, 'lock');
@@ -65,12 +70,8 @@ export async function usePrivateDatabase(dataDirectory, { report, signal }) {
   return { url: databaseUrl(loadCredentials(directory), port), release };
 }
 
-/**
- * The copy of a folder also has the notes on the server and the users of its original.
- *
- * @param {string} directory
- */
-function forgetIfCopied(directory) {
+/** The copy of a folder also has the notes on the server and the users of its original. */
+function forgetIfCopied(directory: string) {
   const file = path.join(directory, 'folder-id');
   const { dev, ino } = statSync(directory, { bigint: true });
   const id = `${dev}:${ino}`;
@@ -80,12 +81,11 @@ function forgetIfCopied(directory) {
   replaceFile(file, id);
 }
 
-/**
- * @param {string} directory
- * @param {{ report: Report, port?: number }} options the port of the last start, where clients look for the server
- * @returns {Promise<RunningServer>}
- */
-async function findOrStart(directory, { report, port }) {
+/** @param options the port of the last start, where clients look for the server */
+async function findOrStart(
+  directory: string,
+  { report, port }: { report: Report; port?: number },
+): Promise<RunningServer> {
   const found = await findRunning(directory);
   if (found !== undefined) {
     report(`Private database: already runs on 127.0.0.1:${found.port}`);
@@ -104,14 +104,11 @@ async function findOrStart(directory, { report, port }) {
   return started;
 }
 
-/**
- * @param {string} directory
- * @returns {Promise<RunningServer | undefined>} the server of an earlier start, if it still runs
- */
-async function findRunning(directory) {
+/** @returns the server of an earlier start, if it still runs */
+async function findRunning(directory: string): Promise<RunningServer | undefined> {
   const file = path.join(directory, 'running.json');
   if (!existsSync(file)) return undefined;
-  const running = /** @type {RunningServer} */ (JSON.parse(readFileSync(file, 'utf8')));
+  const running = JSON.parse(readFileSync(file, 'utf8')) as RunningServer;
   if (!isAlive(running.identity)) return undefined;
   if (await isGreeting(running.port)) return running;
   // The server is starting or stopping, and two servers must never run over the same data. A process in doubt gets no
@@ -120,18 +117,11 @@ async function findRunning(directory) {
   return undefined;
 }
 
-/**
- * @param {string} directory
- * @param {RunningServer} running
- */
-const writeRunning = (directory, running) =>
+const writeRunning = (directory: string, running: RunningServer) =>
   replaceFile(path.join(directory, 'running.json'), `${JSON.stringify(running)}\n`);
 
-/**
- * @param {string} file
- * @param {string} text readable by the owner only
- */
-function replaceFile(file, text) {
+/** @param text readable by the owner only */
+function replaceFile(file: string, text: string) {
   writeFileSync(`${file}.new`, text, { mode: 0o600 });
   renameSync(`${file}.new`, file);
 }
@@ -139,17 +129,17 @@ function replaceFile(file, text) {
 /**
  * Restarts a server whenever it ends by itself, like a service manager.
  *
- * @param {RunningServer} server
- * @param {{ restart: () => Promise<RunningServer>, report: Report }} options
- * @returns {() => Promise<RunningServer>} ends the watch; resolves with the current server
+ * @returns ends the watch; resolves with the current server
  */
-function keepRunning(server, { restart, report }) {
+function keepRunning(
+  server: RunningServer,
+  { restart, report }: { restart: () => Promise<RunningServer>; report: Report },
+): () => Promise<RunningServer> {
   const end = new AbortController();
   let current = server;
   let pauseMs = minRestartPauseMs;
 
-  /** @param {number} durationMs */
-  const pause = (durationMs) => wait(durationMs, undefined, { signal: end.signal }).catch(() => {});
+  const pause = (durationMs: number) => wait(durationMs, undefined, { signal: end.signal }).catch(() => {});
 
   const restartOnce = async () => {
     report('The private database has ended by itself: restarting it');
@@ -179,15 +169,10 @@ function keepRunning(server, { restart, report }) {
   };
 }
 
-/**
- * Reads the credentials of the private database, or creates random ones; only the owner can read the file.
- *
- * @param {string} directory
- * @returns {Credentials}
- */
-function loadCredentials(directory) {
+/** Reads the credentials of the private database, or creates random ones; only the owner can read the file. */
+function loadCredentials(directory: string): Credentials {
   const file = path.join(directory, 'credentials.json');
-  if (existsSync(file)) return /** @type {Credentials} */ (JSON.parse(readFileSync(file, 'utf8')));
+  if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8')) as Credentials;
   const random = () => randomBytes(24).toString('hex');
   const credentials = { database: 'spool', user: 'spool', password: random(), rootPassword: random() };
   mkdirSync(directory, { recursive: true, mode: 0o700 });
@@ -195,13 +180,8 @@ function loadCredentials(directory) {
   return credentials;
 }
 
-/**
- * SQL for both kinds of server that allows these accounts only; it can be repeated.
- *
- * @param {Credentials} credentials
- * @returns {string[]}
- */
-function accountStatements({ database, user, password, rootPassword }) {
+/** SQL for both kinds of server that allows these accounts only; it can be repeated. */
+function accountStatements({ database, user, password, rootPassword }: Credentials): string[] {
   return [
     `CREATE DATABASE IF NOT EXISTS ${database} CHARACTER SET utf8mb4`,
     `CREATE USER IF NOT EXISTS '${user}'@'127.0.0.1' IDENTIFIED BY '${password}'`,
@@ -212,20 +192,15 @@ function accountStatements({ database, user, password, rootPassword }) {
   ];
 }
 
-/**
- * @param {Credentials} credentials
- * @param {number} port
- */
-const databaseUrl = ({ database, user, password }, port) =>
+const databaseUrl = ({ database, user, password }: Credentials, port: number) =>
   `mysql://${user}:${password}@127.0.0.1:${port}/${database}`;
 
 /**
  * Records this process as a user of the private database. The last user stops it; a dead process does not count.
  *
- * @param {string} directory
- * @returns {string} the entry for `removeUser`
+ * @returns the entry for `removeUser`
  */
-function addUser(directory) {
+function addUser(directory: string): string {
   const identity = identifyProcess(process.pid) ?? String(process.pid);
   const entry = `${identity}@${randomBytes(6).toString('hex')}`;
   mkdirSync(path.join(directory, 'users'), { recursive: true });
@@ -234,11 +209,10 @@ function addUser(directory) {
 }
 
 /**
- * @param {string} directory
- * @param {string} entry a result of `addUser`
- * @returns {number} the number of other users
+ * @param entry a result of `addUser`
+ * @returns the number of other users
  */
-function removeUser(directory, entry) {
+function removeUser(directory: string, entry: string): number {
   const folder = path.join(directory, 'users');
   const entries = readdirSync(folder);
   const others = entries.filter((other) => other !== entry && isAlive(other.split('@')[0] ?? ''));

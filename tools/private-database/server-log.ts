@@ -3,8 +3,7 @@ import { socketAdvice } from './server-socket.ts';
 
 const shownLines = 4;
 
-/** @type {readonly (readonly [RegExp, string])[]} */
-const remedies = [
+const remedies: readonly (readonly [RegExp, string])[] = [
   [/Bind on unix socket: Operation not (supported|permitted)/i, socketAdvice],
   [/No space left|Disk (is )?full|error(no)?:? 28\b/i, 'The disk is full.'],
   [
@@ -22,10 +21,9 @@ const remedies = [
 /**
  * Why a server failed: its first errors, and their usual meaning. The last lines of a log only describe the shutdown.
  *
- * @param {string} logFile
- * @param {number} [fromByte] where the lines of the failed start begin
+ * @param fromByte where the lines of the failed start begin
  */
-export function causeInLog(logFile, fromByte = 0) {
+export function causeInLog(logFile: string, fromByte = 0) {
   const lines = readFileSync(logFile).subarray(fromByte).toString('utf8').trim().split('\n');
   const errors = lines.filter((line) => /\berror\b|errcode/i.test(line) && !line.includes('[Note]'));
   const shown = (errors.length > 0 ? errors.slice(0, shownLines) : lines.slice(-shownLines)).join('\n');

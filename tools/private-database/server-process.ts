@@ -18,25 +18,46 @@ import { commonOptions, createData } from './create-data.ts';
 import { causeInLog } from './server-log.ts';
 import { chooseSocketPath, removeSocketFolder } from './server-socket.ts';
 import { findFreePort } from '../system/free-port.ts';
+import type { DatabaseServer } from './find-server.ts';
+import type { ServerKind } from './server-versions.ts';
 
-/** @typedef {import('./find-server.ts').DatabaseServer} DatabaseServer */
+export interface RunningServer {
+  /** Of its process, a result of `identifyProcess`. */
+  identity: string;
+  pid: number;
+  port: number;
+  socket: string;
+}
 
-/**
- * @typedef {object} RunningServer
- * @property {string} identity of its process, a result of `identifyProcess`
- * @property {number} pid
- * @property {number} port
- * @property {string} socket
- *
- * @typedef {object} ServerFiles
- * @property {string} dataDirectory
- * @property {string} logFile
- * @property {string} pidFile
- * @property {string} initFile SQL that the server runs before it accepts connections
- * @property {string} temporaryDirectory its own: a MariaDB that starts deletes the temporary files of every server there
- *
- * @typedef {{ port: number, socket: string }} Address
- */
+interface ServerFiles {
+  dataDirectory: string;
+  logFile: string;
+  pidFile: string;
+  /** SQL that the server runs before it accepts connections. */
+  initFile: string;
+  /** Its own: a MariaDB that starts deletes the temporary files of every server there. */
+  temporaryDirectory: string;
+}
+
+interface Address {
+  port: number;
+  socket: string;
+}
+
+interface StartOptions {
+  /** For the data, the log, the socket and other files. */
+  directory: string;
+  /** SQL that updates accounts and databases, run as root at every start. */
+  statements: string[];
+  /** Default: a free one. */
+  port?: number;
+  /** Added to the server's command line. */
+  options?: readonly string[];
+  /** An initialised data directory that is copied when there is no data. */
+  dataTemplate?: string;
+  /** Called before the server is ready, so that the caller can record a process that would survive it. */
+  onLaunch?: (launched: RunningServer) => void;
+}
 
 const pollMs = 50;
 /** Recovery after a crash may read the whole redo log first. */
@@ -45,8 +66,8 @@ const stopTimeoutMs = 120_000;
 const greetingTimeoutMs = 2_000;
 const maxPortAttempts = 5;
 
-/** The ids of the servers that this process has started, until they end. @type {Set<number | undefined>} */
-const children = new Set();
+/** The ids of the servers that this process has started, until they end. */
+const children = new Set<number | undefined>();
 
 /** A commit is on disk before the server acknowledges it; the sizes suit a laptop. */
 const settings = [
@@ -58,8 +79,7 @@ const settings = [
   '--skip-name-resolve',
 ];
 
-/** @type {Record<import('./find-server.ts').ServerKind, string[]>} */
-const settingsOfKind = {
+const settingsOfKind: Record<ServerKind, string[]> = {
   mariadb: [],
   mysql: ['--disable-log-bin', '--mysqlx=OFF', '--secure-file-priv=NULL'],
 };
@@ -67,22 +87,12 @@ const settingsOfKind = {
 /**
  * Starts a server over `<directory>/data-<kind>` and waits until it accepts connections.
  *
- * @param {DatabaseServer} server
- * @param {object} options
- * @param {string} options.directory for the data, the log, the socket and other files
- * @param {string[]} options.statements SQL that updates accounts and databases, run as root at every start
- * @param {number} [options.port] default: a free one
- * @param {readonly string[]} [options.options] added to the server's command line
- * @param {string} [options.dataTemplate] an initialised data directory that is copied when there is no data
- * @param {(launched: RunningServer) => void} [options.onLaunch] called before the server is ready, so that the caller
- *   can record a process that would survive it
- * @returns {Promise<RunningServer>}
  * @throws an error with the cause when it does not start
  */
 export async function startServer(
-  server,
-  { directory, statements, port, options = [], dataTemplate, onLaunch = () => {} },
-) {
+  server: DatabaseServer,
+  { directory, statements, port, options = [], dataTemplate, onLaunch = () => {} }: StartOptions,
+): Promise<RunningServer> {
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   const files = {
     dataDirectory: path.join(directory, `data-${server.kind}`),
@@ -115,36 +125,23 @@ export async function startServer(
 /**
  * Whether the server's id belongs to some process, and nothing proves that this process is the server. Such a process
  * gets no signal.
- *
- * @param {RunningServer} running
  */
-export const isInDoubt = ({ identity, pid }) => !children.has(pid) && stateOfProcess(identity) === 'unknown';
+export const isInDoubt = ({ identity, pid }: RunningServer) =>
+  !children.has(pid) && stateOfProcess(identity) === 'unknown';
 
-/**
- * Ends a server in an orderly way and waits for its end.
- *
- * @param {RunningServer} running
- */
-export async function stopServer(running) {
+/** Ends a server in an orderly way and waits for its end. */
+export async function stopServer(running: RunningServer) {
   await endWith('SIGTERM', running);
   await killServer(running);
 }
 
-/**
- * Ends a server with SIGKILL, like a crash, and waits for its end.
- *
- * @param {RunningServer} running
- */
-export async function killServer(running) {
+/** Ends a server with SIGKILL, like a crash, and waits for its end. */
+export async function killServer(running: RunningServer) {
   await endWith('SIGKILL', running);
   removeSocketFolder(running.socket);
 }
 
-/**
- * @param {NodeJS.Signals} signal
- * @param {RunningServer} running
- */
-async function endWith(signal, { identity, pid }) {
+async function endWith(signal: NodeJS.Signals, { identity, pid }: RunningServer) {
   const state = stateOfProcess(identity);
   if (state === 'ended' || (state === 'unknown' && !children.has(pid))) return;
   try {
@@ -157,21 +154,19 @@ async function endWith(signal, { identity, pid }) {
   while (isStillAlive(identity) && Date.now() < deadline) await wait(pollMs);
 }
 
-/** @param {string} file */
-function readPid(file) {
+function readPid(file: string) {
   if (!existsSync(file)) return undefined;
   const pid = Number.parseInt(readFileSync(file, 'utf8'), 10);
   return Number.isInteger(pid) ? pid : undefined;
 }
 
-/**
- * @param {DatabaseServer} server
- * @param {ServerFiles} files
- * @param {Address} address
- * @param {readonly string[]} options added to the usual ones
- * @returns {{ pid: number | undefined, hasEnded: () => boolean }}
- */
-function launch(server, files, { port, socket }, options) {
+/** @param options added to the usual ones */
+function launch(
+  server: DatabaseServer,
+  files: ServerFiles,
+  { port, socket }: Address,
+  options: readonly string[],
+): { pid: number | undefined; hasEnded: () => boolean } {
   const command = [
     ...commonOptions(server),
     `--datadir=${files.dataDirectory}`,
@@ -203,14 +198,13 @@ function launch(server, files, { port, socket }, options) {
   return { pid: child.pid, hasEnded: () => hasEnded };
 }
 
-/**
- * @param {DatabaseServer} server
- * @param {ServerFiles} files
- * @param {Address} address
- * @param {{ onLaunch: (launched: RunningServer) => void, options: readonly string[] }} how
- * @returns {Promise<RunningServer | undefined>} undefined when the server ended instead
- */
-async function launchAndWait(server, files, address, { onLaunch, options }) {
+/** @returns undefined when the server ended instead */
+async function launchAndWait(
+  server: DatabaseServer,
+  files: ServerFiles,
+  address: Address,
+  { onLaunch, options }: { onLaunch: (launched: RunningServer) => void; options: readonly string[] },
+): Promise<RunningServer | undefined> {
   // After a crash, MySQL refuses to start while any program has the id in the lock file of its socket.
   for (const stale of [files.pidFile, `${address.socket}.lock`]) rmSync(stale, { force: true });
   const launched = launch(server, files, address, options);
@@ -237,23 +231,19 @@ const greetingBytes = [10, 255];
 /**
  * Whether a MySQL or MariaDB server responds on the loopback port. A server greets every client, so no account is
  * needed.
- *
- * @param {number} port
- * @returns {Promise<boolean>}
  */
-export function isGreeting(port) {
+export function isGreeting(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect({ port, host: '127.0.0.1' });
     let received = Buffer.alloc(0);
-    /** @param {boolean} result */
-    const finish = (result) => {
+    const finish = (result: boolean) => {
       socket.destroy();
       resolve(result);
     };
     socket.setTimeout(greetingTimeoutMs, () => finish(false));
     socket.once('error', () => finish(false));
     socket.once('close', () => finish(false));
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       received = Buffer.concat([received, chunk]);
       if (received.length >= 5) finish(greetingBytes.includes(received[4] ?? -1));
     });

@@ -15,22 +15,18 @@ export const socketAdvice =
   'The database needs a folder that can hold a socket, and a Windows drive or a shared folder cannot. ' +
   'In WSL, clone Spool into the Linux home folder (~), or set SPOOL_DATA_DIR to a folder there.';
 
-/** @param {string} directory */
-const isShortEnough = (directory) => Buffer.byteLength(path.join(directory, socketName)) <= maxPathBytes;
+const isShortEnough = (directory: string) =>
+  Buffer.byteLength(path.join(directory, socketName)) <= maxPathBytes;
 
-/**
- * The path of the server's socket: in the server's folder, or in a temporary folder when that path is too long.
- *
- * @param {string} directory
- */
-export function chooseSocketPath(directory) {
+/** The path of the server's socket: in the server's folder, or in a temporary folder when that path is too long. */
+export function chooseSocketPath(directory: string) {
   if (isShortEnough(directory)) return path.join(directory, socketName);
   const short = Buffer.byteLength(tmpdir()) < maxPathBytes / 2 ? tmpdir() : '/tmp';
   return path.join(mkdtempSync(path.join(short, folderPrefix)), socketName);
 }
 
-/** @param {string} socket a result of `chooseSocketPath` */
-export function removeSocketFolder(socket) {
+/** @param socket a result of `chooseSocketPath` */
+export function removeSocketFolder(socket: string) {
   const folder = path.dirname(socket);
   if (path.basename(folder).startsWith(folderPrefix)) rmSync(folder, { recursive: true, force: true });
 }
@@ -39,10 +35,10 @@ export function removeSocketFolder(socket) {
  * Binds a socket on the file system on which the server will bind its own, so that a user does not wait for the whole
  * build to learn that it fails.
  *
- * @param {string} directory the server's folder, which need not exist yet
- * @returns {Promise<string | undefined>} the problem and what to do about it
+ * @param directory the server's folder, which need not exist yet
+ * @returns the problem and what to do about it
  */
-export async function findSocketProblem(directory) {
+export async function findSocketProblem(directory: string): Promise<string | undefined> {
   if (!isShortEnough(directory)) return undefined;
   let folder = directory;
   while (!existsSync(folder)) folder = path.dirname(folder);

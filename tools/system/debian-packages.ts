@@ -8,20 +8,20 @@ const omittedPackages = /^(perl|libperl|libc6|libc-bin|debconf|adduser|passwd)/;
 const aptTimeoutMs = 300_000;
 
 /**
- * @param {string} simulation the output of `apt-get install --simulate`
- * @returns {string[]} the packages that the installation would add, each `name=version`
+ * @param simulation the output of `apt-get install --simulate`
+ * @returns the packages that the installation would add, each `name=version`
  */
-export function packagesToInstall(simulation) {
+export function packagesToInstall(simulation: string): string[] {
   return [...simulation.matchAll(/^Inst (\S+) (?:\[[^\]]*\] )?\((\S+)/gm)].map(
     ([, name, version]) => `${name}=${version}`,
   );
 }
 
 /**
- * @param {string} root the folder that packages were unpacked into
- * @returns {NodeJS.ProcessEnv} an environment in which their programs find their libraries
+ * @param root the folder that packages were unpacked into
+ * @returns an environment in which their programs find their libraries
  */
-export function unpackedEnvironment(root) {
+export function unpackedEnvironment(root: string): NodeJS.ProcessEnv {
   const libraries = ['lib', 'usr/lib'].map((folder) => path.join(root, folder));
   const nested = libraries
     .filter((folder) => existsSync(folder))
@@ -31,13 +31,8 @@ export function unpackedEnvironment(root) {
   return { ...process.env, LD_LIBRARY_PATH: searched.filter((entry) => entry !== '').join(':') };
 }
 
-/**
- * @param {string} command
- * @param {string[]} options
- * @param {string} [cwd]
- * @returns {string | undefined} its output; undefined when it failed
- */
-function run(command, options, cwd) {
+/** @returns its output; undefined when it failed */
+function run(command: string, options: string[], cwd?: string): string | undefined {
   const result = spawnSync(command, options, {
     encoding: 'utf8',
     cwd,
@@ -52,11 +47,12 @@ function run(command, options, cwd) {
  * Downloads packages into the workspace. It reads the system's package lists, and where they are missing or out of date
  * it fetches lists of its own.
  *
- * @param {string} workspace
- * @param {readonly (readonly string[])[]} packageSets
- * @returns {string[] | undefined} the package files; undefined when the distribution offers none of the sets
+ * @returns the package files; undefined when the distribution offers none of the sets
  */
-function downloadPackages(workspace, packageSets) {
+function downloadPackages(
+  workspace: string,
+  packageSets: readonly (readonly string[])[],
+): string[] | undefined {
   for (const folder of ['lists/partial', 'cache/archives/partial'])
     mkdirSync(path.join(workspace, folder), { recursive: true });
   const apt = ['-qq', '-o', `Dir::Cache=${workspace}/cache`, '-o', 'Debug::NoLocking=1'];
@@ -69,12 +65,8 @@ function downloadPackages(workspace, packageSets) {
   return downloadFirstSet(apt, workspace, packageSets);
 }
 
-/**
- * @param {string[]} apt the options of apt-get
- * @param {string} workspace
- * @param {readonly (readonly string[])[]} packageSets
- */
-function downloadFirstSet(apt, workspace, packageSets) {
+/** @param apt the options of apt-get */
+function downloadFirstSet(apt: string[], workspace: string, packageSets: readonly (readonly string[])[]) {
   for (const names of packageSets) {
     // Without --reinstall, apt leaves out a named package that is installed, and the folder would lack its files.
     const install = ['install', '--simulate', '--reinstall', '--no-install-recommends'];
@@ -94,11 +86,9 @@ function downloadFirstSet(apt, workspace, packageSets) {
  * Unpacks the first of the sets that the distribution offers, with its missing dependencies. `root` is complete or
  * does not exist.
  *
- * @param {string} root
- * @param {readonly (readonly string[])[]} packageSets
- * @returns {boolean} false where the system is not Debian or Ubuntu, or offers none of the sets
+ * @returns false where the system is not Debian or Ubuntu, or offers none of the sets
  */
-export function unpackPackages(root, packageSets) {
+export function unpackPackages(root: string, packageSets: readonly (readonly string[])[]): boolean {
   if (!existsSync('/etc/debian_version')) return false;
   const workspace = `${root}.unfinished`;
   rmSync(workspace, { recursive: true, force: true });

@@ -29,17 +29,12 @@ const browserAdvice = `The browser tests need Chromium or Chrome, and none runs 
   2. set CHROME_PATH=/path/to/chrome
   3. download one with Playwright: npx playwright-core install --with-deps chromium`;
 
-/** @param {string} browser */
-function isWorkingBrowser(browser) {
+function isWorkingBrowser(browser: string) {
   if (!existsSync(browser)) return false;
   return spawnSync(browser, ['--version'], { stdio: 'ignore', timeout: versionTimeoutMs }).status === 0;
 }
 
-/**
- * @param {string} command
- * @param {string[]} options
- */
-function runInstaller(command, options) {
+function runInstaller(command: string, options: string[]) {
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
   spawnSync(command, options, { stdio: 'ignore', timeout: downloadTimeoutMs, env });
 }
@@ -75,8 +70,7 @@ export LD_LIBRARY_PATH FONTCONFIG_FILE="$root/fonts.conf"
 exec "$root/usr/lib/chromium/chromium-headless-shell" "$@"
 `;
 
-/** @param {(message: string) => void} report */
-async function unpackBrowser(report) {
+async function unpackBrowser(report: (message: string) => void) {
   if (!existsSync('/etc/debian_version')) return undefined;
   const script = path.join(folderOfPackages(browserPackages), 'start-browser');
   if (isWorkingBrowser(script)) return script;
@@ -88,19 +82,15 @@ async function unpackBrowser(report) {
   return [script].find(isWorkingBrowser);
 }
 
-/**
- * @param {string} root the repository
- * @param {(message: string) => void} report
- */
-function downloadBrowser(root, report) {
+/** @param root the repository */
+function downloadBrowser(root: string, report: (message: string) => void) {
   report('Browser: downloading one with Playwright');
   const client = path.join(root, 'node_modules', 'playwright-core', 'cli.js');
   runInstaller(process.execPath, [client, 'install', '--no-shell', 'chromium']);
   return findPlaywrightBrowser();
 }
 
-/** @param {(message: string) => void} report */
-function installBrowser(report) {
+function installBrowser(report: (message: string) => void) {
   if (process.getuid?.() !== 0 || !existsSync('/etc/debian_version')) return undefined;
   report('Browser: installing a package');
   runInstaller('apt-get', ['update']);
@@ -116,12 +106,11 @@ function installBrowser(report) {
  * The browser for the tests: `CHROME_PATH`, else one that is on the machine, else Debian's unpacked package, else
  * Playwright's download. As the last resort, root installs the package.
  *
- * @param {string} root the repository
- * @param {(message: string) => void} report
- * @returns {Promise<string>} its path
+ * @param root the repository
+ * @returns its path
  * @throws an error that says how to get one
  */
-export async function findBrowser(root, report) {
+export async function findBrowser(root: string, report: (message: string) => void): Promise<string> {
   const named = process.env['CHROME_PATH'] ?? '';
   if (named !== '') {
     if (isWorkingBrowser(named)) return named;

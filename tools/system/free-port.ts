@@ -6,8 +6,8 @@ import { createServer } from 'node:net';
 const [firstPort, lastPort] = [15_000, 29_999];
 const maxTries = 100;
 
-/** @returns {Promise<number>} a loopback port that is free now. Another server may take it before its use. */
-export async function findFreePort() {
+/** @returns a loopback port that is free now. Another server may take it before its use. */
+export async function findFreePort(): Promise<number> {
   for (let tries = 1; ; tries += 1) {
     const port = randomInt(firstPort, lastPort + 1);
     const probe = createServer().listen(port, '127.0.0.1');

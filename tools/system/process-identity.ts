@@ -10,18 +10,12 @@ const hasProcessFiles = existsSync('/proc/self/stat');
 /**
  * The code of a system error, such as `EEXIST`. Under Jest a system error comes from another realm and is no instance
  * of `Error`, so the class is not checked.
- *
- * @param {unknown} error
- * @returns {unknown}
  */
-export const errorCode = (error) =>
+export const errorCode = (error: unknown): unknown =>
   typeof error === 'object' && error !== null && 'code' in error ? error.code : undefined;
 
-/**
- * @param {string} file
- * @returns {string} empty when the file cannot be read
- */
-export function readText(file) {
+/** @returns empty when the file cannot be read */
+export function readText(file: string): string {
   try {
     return readFileSync(file, 'utf8').trim();
   } catch {
@@ -29,8 +23,7 @@ export function readText(file) {
   }
 }
 
-/** @param {number} pid */
-function acceptsSignals(pid) {
+function acceptsSignals(pid: number) {
   try {
     process.kill(pid, 0);
     return true;
@@ -39,8 +32,7 @@ function acceptsSignals(pid) {
   }
 }
 
-/** @param {number} pid */
-function countThreads(pid) {
+function countThreads(pid: number) {
   try {
     return readdirSync(`/proc/${pid}/task`).length;
   } catch {
@@ -48,20 +40,14 @@ function countThreads(pid) {
   }
 }
 
-/**
- * @param {number} pid
- * @param {string[]} columns
- * @param {NodeJS.ProcessEnv} [variables]
- * @returns {string} empty when `ps` is missing or does not find the process
- */
-function askPs(pid, columns, variables) {
+/** @returns empty when `ps` is missing or does not find the process */
+function askPs(pid: number, columns: string[], variables?: NodeJS.ProcessEnv): string {
   const options = ['-ww', ...columns.flatMap((column) => ['-o', `${column}=`]), '-p', String(pid)];
   const { stdout } = spawnSync('ps', options, { encoding: 'utf8', env: { ...process.env, ...variables } });
   return (stdout ?? '').trim();
 }
 
-/** @param {number} pid */
-function identifyByFiles(pid) {
+function identifyByFiles(pid: number) {
   const stat = readText(`/proc/${pid}/stat`);
   // A hardened system hides the processes of other users. Such a process is none that Spool could read before.
   if (stat === '') return `${pid}:hidden`;
@@ -73,8 +59,7 @@ function identifyByFiles(pid) {
   return `${pid}:${startTicks}:${readText('/proc/sys/kernel/random/boot_id')}`;
 }
 
-/** @param {number} pid */
-function identifyByPs(pid) {
+function identifyByPs(pid: number) {
   // `ps` prints "Ss Mon Jan  4 14:55:21 2027" in the language and the zone of its caller, and a laptop changes zones.
   const [state = '', ...start] = askPs(pid, ['state', 'lstart'], { LC_ALL: 'C', TZ: 'UTC' }).split(/\s+/);
   if (state.startsWith('Z')) return undefined;
@@ -84,19 +69,18 @@ function identifyByPs(pid) {
 /**
  * A text with the id of a process and its start time. Where the system does not tell the time, the text is the id.
  *
- * @param {number} pid
- * @returns {string | undefined} undefined when the process does not exist or is a zombie
+ * @returns undefined when the process does not exist or is a zombie
  */
-export function identifyProcess(pid) {
+export function identifyProcess(pid: number): string | undefined {
   if (!acceptsSignals(pid)) return undefined;
   return hasProcessFiles ? identifyByFiles(pid) : identifyByPs(pid);
 }
 
 /**
- * @param {string} identity a result of `identifyProcess`
- * @returns {'running' | 'ended' | 'unknown'} `unknown` when some process has the id, and one of the start times is missing
+ * @param identity a result of `identifyProcess`
+ * @returns `unknown` when some process has the id, and one of the start times is missing
  */
-export function stateOfProcess(identity) {
+export function stateOfProcess(identity: string): 'running' | 'ended' | 'unknown' {
   const pid = Number.parseInt(identity, 10);
   const current = identifyProcess(pid);
   if (current === undefined) return 'ended';
@@ -107,24 +91,21 @@ export function stateOfProcess(identity) {
 /**
  * Whether a process may still run. That is no reason to send it a signal: the id may be another program's.
  *
- * @param {string} identity a result of `identifyProcess`
+ * @param identity a result of `identifyProcess`
  */
-export const isAlive = (identity) => stateOfProcess(identity) !== 'ended';
+export const isAlive = (identity: string) => stateOfProcess(identity) !== 'ended';
 
 /**
  * `isAlive` for a loop that saw the process a moment ago. No system uses an id again so soon, so the loop need not start
  * `ps` several times a second.
  *
- * @param {string} identity a result of `identifyProcess`
+ * @param identity a result of `identifyProcess`
  */
-export const isStillAlive = (identity) =>
+export const isStillAlive = (identity: string) =>
   hasProcessFiles ? isAlive(identity) : acceptsSignals(Number.parseInt(identity, 10));
 
-/**
- * @param {number} pid
- * @returns {{ parent: number, command: string } | undefined} undefined where the system does not tell
- */
-export function describeProcess(pid) {
+/** @returns undefined where the system does not tell */
+export function describeProcess(pid: number): { parent: number; command: string } | undefined {
   if (!hasProcessFiles) {
     const [, parent, command] = /^(\d+) +(.*)/s.exec(askPs(pid, ['ppid', 'args'])) ?? [];
     return command === undefined ? undefined : { parent: Number(parent), command };

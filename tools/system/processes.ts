@@ -10,16 +10,15 @@ import { errorCode, identifyProcess, isAlive, readText } from './process-identit
 const killAfterMs = 5_000;
 const lockPollMs = 100;
 
-/** @type {NodeJS.Signals[]} */
-const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
+const stopSignals: NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 /**
  * One AbortSignal for all signals that stop this process. npm forwards a signal that the terminal has already sent, so
  * one Ctrl-C arrives twice; signals after the first have no effect.
  *
- * @returns {{ signal: AbortSignal, exitCode: () => number }} `exitCode` is 128 plus the number of the first signal
+ * @returns `exitCode` is 128 plus the number of the first signal
  */
-export function listenForStop() {
+export function listenForStop(): { signal: AbortSignal; exitCode: () => number } {
   const controller = new AbortController();
   let exitCode = 0;
   for (const name of stopSignals) {
@@ -35,19 +34,18 @@ export function listenForStop() {
 /**
  * Runs a command and hides its output unless it fails.
  *
- * @param {string} command
- * @param {string[]} options
- * @param {{ cwd: string, signal?: AbortSignal }} context the signal ends the command
- * @returns {Promise<void>}
+ * @param context the signal ends the command
  * @throws an error with the whole output when the command fails
  */
-export function runQuietly(command, options, { cwd, signal }) {
+export function runQuietly(
+  command: string,
+  options: string[],
+  { cwd, signal }: { cwd: string; signal?: AbortSignal },
+): Promise<void> {
   return new Promise((resolve, reject) => {
     const child = spawn(command, options, { cwd, signal, stdio: ['ignore', 'pipe', 'pipe'] });
-    /** @type {Buffer[]} */
-    const chunks = [];
-    /** @param {Buffer} chunk */
-    const collect = (chunk) => chunks.push(chunk);
+    const chunks: Buffer[] = [];
+    const collect = (chunk: Buffer) => chunks.push(chunk);
     child.stdout.on('data', collect);
     child.stderr.on('data', collect);
     child.once('error', reject);
@@ -62,12 +60,17 @@ export function runQuietly(command, options, { cwd, signal }) {
 /**
  * Runs a command that writes to the output of this process. The signal ends the command and all its children.
  *
- * @param {string} command
- * @param {string[]} options
- * @param {{ cwd: string, environment?: NodeJS.ProcessEnv, signal: AbortSignal }} context
- * @returns {Promise<number>} the exit code; 1 when the command did not start or was ended by a signal
+ * @returns the exit code; 1 when the command did not start or was ended by a signal
  */
-export function runVisibly(command, options, { cwd, environment = process.env, signal }) {
+export function runVisibly(
+  command: string,
+  options: string[],
+  {
+    cwd,
+    environment = process.env,
+    signal,
+  }: { cwd: string; environment?: NodeJS.ProcessEnv; signal: AbortSignal },
+): Promise<number> {
   if (signal.aborted) return Promise.resolve(1);
   return new Promise((resolve) => {
     // A process group of its own, so that its children can be ended too.
@@ -77,10 +80,8 @@ export function runVisibly(command, options, { cwd, environment = process.env, s
       stdio: ['ignore', 'inherit', 'inherit'],
       detached: true,
     });
-    /** @type {NodeJS.Timeout | undefined} */
-    let killTimer;
-    /** @param {NodeJS.Signals} name */
-    const signalGroup = (name) => {
+    let killTimer: NodeJS.Timeout | undefined;
+    const signalGroup = (name: NodeJS.Signals) => {
       try {
         if (child.pid !== undefined) process.kill(-child.pid, name);
       } catch {
@@ -91,8 +92,7 @@ export function runVisibly(command, options, { cwd, environment = process.env, s
       signalGroup('SIGTERM');
       killTimer = setTimeout(() => signalGroup('SIGKILL'), killAfterMs);
     };
-    /** @param {number} code */
-    const finish = (code) => {
+    const finish = (code: number) => {
       clearTimeout(killTimer);
       signal.removeEventListener('abort', stop);
       resolve(code);
@@ -106,13 +106,8 @@ export function runVisibly(command, options, { cwd, environment = process.env, s
   });
 }
 
-/**
- * Links a complete file into place, so that a reader never sees a lock without a holder.
- *
- * @param {string} file
- * @param {string} holder
- */
-function tryLock(file, holder) {
+/** Links a complete file into place, so that a reader never sees a lock without a holder. */
+function tryLock(file: string, holder: string) {
   const complete = `${file}.${randomBytes(6).toString('hex')}`;
   writeFileSync(complete, holder, { mode: 0o600 });
   try {
@@ -129,11 +124,8 @@ function tryLock(file, holder) {
 /**
  * Removes the lock of a dead holder. Another process may have removed and taken the lock since it was read; that lock
  * is put back.
- *
- * @param {string} file
- * @param {string} deadHolder
  */
-function removeStaleLock(file, deadHolder) {
+function removeStaleLock(file: string, deadHolder: string) {
   const aside = `${file}.${randomBytes(6).toString('hex')}`;
   try {
     renameSync(file, aside);
@@ -144,19 +136,24 @@ function removeStaleLock(file, deadHolder) {
   else renameSync(aside, file);
 }
 
+interface LockOptions {
+  /** Called once when another process holds the lock. */
+  onWait?: () => void;
+  /** Ends the wait. */
+  signal?: AbortSignal;
+}
+
 /**
  * Runs `action` while no other process runs one under the same file. The lock of a process that died is ignored.
  *
- * @template Result
- * @param {string} file the lock file; its folder is created
- * @param {() => Promise<Result>} action
- * @param {object} [options]
- * @param {() => void} [options.onWait] called once when another process holds the lock
- * @param {AbortSignal} [options.signal] ends the wait
- * @returns {Promise<Result>}
+ * @param file the lock file; its folder is created
  * @throws the reason of the signal when it ends the wait
  */
-export async function withExclusiveLock(file, action, { onWait = () => {}, signal } = {}) {
+export async function withExclusiveLock<Result>(
+  file: string,
+  action: () => Promise<Result>,
+  { onWait = () => {}, signal }: LockOptions = {},
+): Promise<Result> {
   const holder = identifyProcess(process.pid) ?? String(process.pid);
   mkdirSync(path.dirname(file), { recursive: true });
   let hasWaited = false;

@@ -9,24 +9,21 @@ import {
   findUnpackedServer,
   serverKinds,
   unpackServer,
+  type DatabaseServer,
 } from '../private-database/find-server.ts';
+import type { ServerKind } from '../private-database/server-versions.ts';
 import { programCache } from '../system/find-program.ts';
-
-/** @typedef {import('../private-database/find-server.ts').DatabaseServer} DatabaseServer */
-/** @typedef {import('../private-database/find-server.ts').ServerKind} ServerKind */
 
 const serverOfStart = fileURLToPath(new URL('../../.data/database/server', import.meta.url));
 
 const namedBinaries = () => [process.env['SPOOL_TEST_MYSQLD'], process.env['SPOOL_MYSQLD']];
 
-/** @param {ServerKind} kind */
-const rootOf = (kind) => path.join(programCache, `server-${kind}`);
+const rootOf = (kind: ServerKind) => path.join(programCache, `server-${kind}`);
 
-/** @param {ServerKind} kind */
-const unpack = (kind) => unpackServer(rootOf(kind), { kinds: [kind] });
+const unpack = (kind: ServerKind) => unpackServer(rootOf(kind), { kinds: [kind] });
 
-/** @returns {string[]} the kinds of server without which a run must fail */
-export const readRequiredKinds = () =>
+/** @returns the kinds of server without which a run must fail */
+export const readRequiredKinds = (): string[] =>
   [process.env['SPOOL_TEST_REQUIRED_SERVERS'], process.env['SPOOL_TEST_INTEGRATION_SERVER']]
     .flatMap((names) => names?.split(',') ?? [])
     .filter((name) => name !== '');
@@ -34,10 +31,8 @@ export const readRequiredKinds = () =>
 /**
  * The named and the installed servers, at most one of each kind. It unpacks none, but a server that `useOrReplace` has
  * unpacked keeps the place of the installed one.
- *
- * @returns {DatabaseServer[]}
  */
-export const findPresentServers = () =>
+export const findPresentServers = (): DatabaseServer[] =>
   findServers({ named: namedBinaries() }).map((server) =>
     namedBinaries().includes(server.binary) ? server : (findUnpackedServer(rootOf(server.kind)) ?? server),
   );
@@ -45,9 +40,9 @@ export const findPresentServers = () =>
 /**
  * The present servers. On Debian and Ubuntu, this unpacks a required kind that is missing, and one server if there is none.
  *
- * @returns {Promise<DatabaseServer[]>} MariaDB first
+ * @returns MariaDB first
  */
-export async function findTestServers() {
+export async function findTestServers(): Promise<DatabaseServer[]> {
   const servers = findPresentServers();
   const required = readRequiredKinds();
   for (const kind of serverKinds) {
@@ -64,12 +59,13 @@ export async function findTestServers() {
  * Runs the first use of a server. If an installed server fails it, an unpacked server takes its place, also in later
  * runs. On Ubuntu, AppArmor confines the installed `mysqld` by its path, and denies it `/dev/shm` and the home folder.
  *
- * @param {DatabaseServer} server
- * @param {(server: DatabaseServer) => Promise<void>} use
- * @param {typeof unpack} [unpackKind]
- * @returns {Promise<DatabaseServer>} the server that has worked
+ * @returns the server that has worked
  */
-export async function useOrReplace(server, use, unpackKind = unpack) {
+export async function useOrReplace(
+  server: DatabaseServer,
+  use: (server: DatabaseServer) => Promise<void>,
+  unpackKind: typeof unpack = unpack,
+): Promise<DatabaseServer> {
   try {
     await use(server);
     return server;

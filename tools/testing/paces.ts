@@ -8,27 +8,27 @@
 import { readFileSync } from 'node:fs';
 import { pragmaOf } from './pragmas.ts';
 
-/** @typedef {typeof paces[number]} Pace */
-/** @typedef {{ name: string, children?: Entry[] }} Entry a test, or a block of tests */
+type Pace = (typeof paces)[number];
+/** A test, or a block of tests. */
+interface Entry {
+  name: string;
+  children?: Entry[];
+}
 
-export const paces = /** @type {const} */ (['quick', 'slow', 'nightly']);
+export const paces = ['quick', 'slow', 'nightly'] as const;
 
-/** @returns {Pace[]} the paces of this run of Jest, from the quickest to the slowest */
-export const readChosenPaces = () =>
+/** @returns the paces of this run of Jest, from the quickest to the slowest */
+export const readChosenPaces = (): Pace[] =>
   paces.filter((pace) => process.env['SPOOL_TEST_PACE']?.split(',').includes(pace) ?? true);
 
-/** @param {string} file @returns {Pace} */
-export const paceOf = (file) =>
+export const paceOf = (file: string): Pace =>
   paces.find((pace) => pace !== 'quick' && pragmaOf(file, pace) !== undefined) ?? 'quick';
 
 /**
  * Whether a file has tests of a pace. CI runs the slow integration tests on another server than the quick tests, so a
  * file with `// @eachServer` counts as slow too.
- *
- * @param {string} file
- * @param {Pace} pace
  */
-export const hasPace = (file, pace) =>
+export const hasPace = (file: string, pace: Pace) =>
   paceOf(file) === pace ||
   new RegExp(` @${pace}['"\`]`).test(readFileSync(file, 'utf8')) ||
   (pace === 'slow' && pragmaOf(file, 'eachServer') !== undefined);
@@ -37,12 +37,10 @@ export const hasPace = (file, pace) =>
  * Removes the tests that are slower than all chosen paces, and the blocks that this leaves empty. Quicker tests stay,
  * because a test may build on the tests before it.
  *
- * @param {Entry} entry
- * @param {Pace} inherited the pace of the enclosing block or file
- * @param {readonly Pace[]} chosen
- * @returns {boolean} whether anything is left to run
+ * @param inherited the pace of the enclosing block or file
+ * @returns whether anything is left to run
  */
-export function dropSlowerTests(entry, inherited, chosen) {
+export function dropSlowerTests(entry: Entry, inherited: Pace, chosen: readonly Pace[]): boolean {
   const pace = paces.find((one) => entry.name.endsWith(` @${one}`)) ?? inherited;
   if (entry.children === undefined) return chosen.some((one) => paces.indexOf(one) >= paces.indexOf(pace));
   entry.children = entry.children.filter((child) => dropSlowerTests(child, pace, chosen));

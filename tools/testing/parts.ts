@@ -23,8 +23,7 @@ export const subjects = {
   programs: ['tools/demo/test/*.spec.ts', 'bench/test/*.spec.ts'],
 };
 
-/** @type {ReadonlyMap<string, string[]>} */
-export const groupsOfParts = new Map([
+export const groupsOfParts: ReadonlyMap<string, string[]> = new Map([
   ['edge', Object.keys(subjects).filter((subject) => subject !== 'console')],
   ['e2e', ['console']],
 ]);

@@ -4,25 +4,21 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const supportOfPackages = /** @type {const} */ ([
+const supportOfPackages = [
   ['@spool/test-bed/support/', 'libs/test-bed/support/'],
   ['@spool/cli/test/', 'apps/cli/test/'],
-]);
+] as const;
 
-/**
- * @param {string} file
- * @param {'builds' | 'installs' | 'slow' | 'nightly' | 'eachServer'} name
- * @returns {string | undefined}
- */
-export const pragmaOf = (file, name) =>
-  new RegExp(`^// @${name} (.+)$`, 'm').exec(readFileSync(file, 'utf8'))?.[1];
+export const pragmaOf = (
+  file: string,
+  name: 'builds' | 'installs' | 'slow' | 'nightly' | 'eachServer',
+): string | undefined => new RegExp(`^// @${name} (.+)$`, 'm').exec(readFileSync(file, 'utf8'))?.[1];
 
-/** @param {string} file @returns {string[]} */
-export const importsOf = (file) =>
+export const importsOf = (file: string): string[] =>
   readFileSync(file, 'utf8').match(/(?<=^(?:import |(?:import|export|\}) .*from )')[^']+/gm) ?? [];
 
-/** @param {string} file @returns {string[]} the files of test code that it imports */
-function supportOf(file) {
+/** @returns the files of test code that it imports */
+function supportOf(file: string): string[] {
   return importsOf(file)
     .flatMap((name) => {
       if (name.startsWith('.')) return [path.resolve(path.dirname(file), name)];
@@ -34,10 +30,10 @@ function supportOf(file) {
 }
 
 /**
- * @param {readonly string[]} files tests
- * @returns {string[]} the Nx projects whose builds they start, themselves or through their support
+ * @param files tests
+ * @returns the Nx projects whose builds they start, themselves or through their support
  */
-export function buildsOf(files) {
+export function buildsOf(files: readonly string[]): string[] {
   const reached = new Set(files);
   for (const file of reached) for (const support of supportOf(file)) reached.add(support);
   return [...new Set([...reached].flatMap((file) => pragmaOf(file, 'builds')?.split(' ') ?? []))].sort();

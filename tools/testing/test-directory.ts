@@ -19,8 +19,8 @@ const neededBytes = 4 * 1024 ** 3;
 const prefix = 'spool-test-';
 const ownerFile = 'owner';
 
-/** @returns {string} a new folder; the folders of runs that were killed are removed */
-export function makeTestDirectory() {
+/** @returns a new folder; the folders of runs that were killed are removed */
+export function makeTestDirectory(): string {
   const parent = chooseParent();
   for (const name of readdirSync(parent).filter((entry) => entry.startsWith(prefix))) {
     const owner = readText(path.join(parent, name, ownerFile));
@@ -31,12 +31,8 @@ export function makeTestDirectory() {
   return directory;
 }
 
-/**
- * Removes the folder and ends the servers that still run in it, such as those of a test that was killed.
- *
- * @param {string} directory
- */
-export function removeTestDirectory(directory) {
+/** Removes the folder and ends the servers that still run in it, such as those of a test that was killed. */
+export function removeTestDirectory(directory: string) {
   const files = readdirSync(directory, { recursive: true, encoding: 'utf8' });
   for (const file of files.filter((name) => path.basename(name) === 'server.pid')) {
     const pid = Number.parseInt(readText(path.join(directory, file)), 10);
@@ -59,8 +55,7 @@ function chooseParent() {
   return realpathSync(parent ?? tmpdir());
 }
 
-/** @param {string} folder */
-function hasRoom(folder) {
+function hasRoom(folder: string) {
   try {
     const { bavail, bsize } = statfsSync(folder);
     return bavail * bsize >= neededBytes;
@@ -69,12 +64,8 @@ function hasRoom(folder) {
   }
 }
 
-/**
- * Docker mounts `/dev/shm` with `noexec`, and hardened systems mount `/tmp` so.
- *
- * @param {string} folder
- */
-function runsPrograms(folder) {
+/** Docker mounts `/dev/shm` with `noexec`, and hardened systems mount `/tmp` so. */
+function runsPrograms(folder: string) {
   const probe = path.join(folder, `spool-probe-${randomUUID()}`);
   try {
     writeFileSync(probe, '', { mode: 0o700, flag: 'wx' });

@@ -1,38 +1,51 @@
-/**
- * Runs parts of `npm test` and counts their results.
- *
- * @typedef {object} TestServer a database server of the run
- * @property {import('../private-database/disposable-database.ts').PrivateDatabase['kind']} kind
- * @property {string} name such as `MariaDB 10.11.19`
- * @property {Record<string, string>} environment the variables that its tests read
- *
- * @typedef {object} FileResult the counts of one test file
- * @property {string} project the Jest project, such as `integration mysql`
- * @property {string} file
- * @property {number} passed
- * @property {number} failed
- * @property {number} skipped
- * @property {number} seconds
- * @property {string} [failure] the messages of its failed tests
- *
- * @typedef {object} PartResult the counts of a part
- * @property {string} part
- * @property {number} passed
- * @property {number} failed
- * @property {number} skipped
- * @property {number} seconds wall time of a check, the sum of the files of a Jest project
- *
- * @typedef {object} Context
- * @property {string} root the repository
- * @property {string} directory a folder for the files of the run, removed at its end
- * @property {TestServer[]} servers
- * @property {AbortSignal} signal
- */
+/** Runs parts of `npm test` and counts their results. */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { runVisibly } from '../system/processes.ts';
 import { readTestSeed } from './seed.ts';
+import type { PrivateDatabase } from '../private-database/database-handle.ts';
+
+/** A database server of the run. */
+export interface TestServer {
+  kind: PrivateDatabase['kind'];
+  /** Such as `MariaDB 10.11.19`. */
+  name: string;
+  /** The variables that its tests read. */
+  environment: Record<string, string>;
+}
+
+/** The counts of one test file. */
+export interface FileResult {
+  /** The Jest project, such as `integration mysql`. */
+  project: string;
+  file: string;
+  passed: number;
+  failed: number;
+  skipped: number;
+  seconds: number;
+  /** The messages of its failed tests. */
+  failure?: string;
+}
+
+/** The counts of a part. */
+export interface PartResult {
+  part: string;
+  passed: number;
+  failed: number;
+  skipped: number;
+  /** Wall time of a check, the sum of the files of a Jest project. */
+  seconds: number;
+}
+
+export interface Context {
+  /** The repository. */
+  root: string;
+  /** A folder for the files of the run, removed at its end. */
+  directory: string;
+  servers: TestServer[];
+  signal: AbortSignal;
+}
 
 /** Ends a part that hangs. The longest part, on OceanBase, can take two hours on two slow cores. */
 const partTimeoutMs = 10_800_000;
@@ -61,11 +74,8 @@ const loopbackHosts = 'localhost,127.0.0.1,::1';
 /**
  * The environment of the tests. A proxy stays in it for the downloads of package managers, but gets no call to the
  * servers of a test. Node's own use of a proxy is off, because it also changes how the client sends its calls.
- *
- * @param {NodeJS.ProcessEnv} [environment]
- * @returns {NodeJS.ProcessEnv}
  */
-export function environmentWithoutSettings(environment = process.env) {
+export function environmentWithoutSettings(environment: NodeJS.ProcessEnv = process.env): NodeJS.ProcessEnv {
   const { NODE_USE_ENV_PROXY: _, NODE_OPTIONS: nodeOptions, ...others } = environment;
   const kept = Object.entries(others).filter(
     ([name]) => !installationSetting.test(name) || testSetting.test(name),
@@ -81,18 +91,19 @@ export function environmentWithoutSettings(environment = process.env) {
   };
 }
 
-/** @param {AbortSignal} signal */
-const withTimeout = (signal) => AbortSignal.any([signal, AbortSignal.timeout(partTimeoutMs)]);
+const withTimeout = (signal: AbortSignal) => AbortSignal.any([signal, AbortSignal.timeout(partTimeoutMs)]);
 
 /**
  * Runs a command that passes or fails as a whole.
  *
- * @param {string} part
- * @param {string[]} command the path of a program and its options
- * @param {Context & { variables?: Record<string, string> }} context `variables`: added to its environment
- * @returns {Promise<PartResult>}
+ * @param command the path of a program and its options
+ * @param context `variables`: added to its environment
  */
-async function runCommand(part, [program = '', ...options], { root, signal, variables }) {
+async function runCommand(
+  part: string,
+  [program = '', ...options]: string[],
+  { root, signal, variables }: Context & { variables?: Record<string, string> },
+): Promise<PartResult> {
   const startedAt = performance.now();
   const environment = { ...environmentWithoutSettings(), ...variables };
   const code = await runVisibly(program, options, { cwd: root, environment, signal: withTimeout(signal) });
@@ -100,25 +111,21 @@ async function runCommand(part, [program = '', ...options], { root, signal, vari
   return { part, passed: code === 0 ? 1 : 0, failed: code === 0 ? 0 : 1, skipped: 0, seconds };
 }
 
-/**
- * Runs a program of the repository's packages that passes or fails as a whole.
- *
- * @param {string} part
- * @param {[program: string, ...options: string[]]} command
- * @param {Context & { variables?: Record<string, string> }} context
- */
-export function runCheck(part, [program, ...options], context) {
+/** Runs a program of the repository's packages that passes or fails as a whole. */
+export function runCheck(
+  part: string,
+  [program, ...options]: [program: string, ...options: string[]],
+  context: Context & { variables?: Record<string, string> },
+) {
   console.log(`\n── ${part}`);
   return runCommand(part, [path.join(context.root, 'node_modules', '.bin', program), ...options], context);
 }
 
-/**
- * Runs the short form of `npm run prove`.
- *
- * @param {Context & { variables: Record<string, string> }} context
- * @param {string[]} [options]
- */
-export function runProver(context, options = ['--minutes', String(proverMinutes)]) {
+/** Runs the short form of `npm run prove`. */
+export function runProver(
+  context: Context & { variables: Record<string, string> },
+  options: string[] = ['--minutes', String(proverMinutes)],
+) {
   console.log('\n── prove');
   const program = path.join(context.root, 'tools', 'prove.ts');
   return runCommand(
@@ -131,12 +138,21 @@ export function runProver(context, options = ['--minutes', String(proverMinutes)
 /**
  * Runs projects of the Jest configuration together: their files share the workers.
  *
- * @param {string[]} projects
- * @param {string[]} patterns of test files; empty: all
- * @param {Context & { isSequential?: boolean, paces?: readonly string[] | undefined }} context `paces`: by default, all
- * @returns {Promise<{ parts: PartResult[], files: FileResult[] }>}
+ * @param patterns of test files; empty: all
+ * @param context `paces`: by default, all
  */
-export async function runJest(projects, patterns, { root, directory, servers, signal, isSequential, paces }) {
+export async function runJest(
+  projects: string[],
+  patterns: string[],
+  {
+    root,
+    directory,
+    servers,
+    signal,
+    isSequential,
+    paces,
+  }: Context & { isSequential?: boolean; paces?: readonly string[] | undefined },
+): Promise<{ parts: PartResult[]; files: FileResult[] }> {
   console.log(`\n── ${projects.join(', ')}`);
   const report = path.join(directory, 'report.json');
   rmSync(report, { force: true });
@@ -169,31 +185,28 @@ export async function runJest(projects, patterns, { root, directory, servers, si
     environment,
     signal: withTimeout(signal),
   });
-  const files = existsSync(report)
-    ? /** @type {FileResult[]} */ (JSON.parse(readFileSync(report, 'utf8')))
-    : [];
+  const files = existsSync(report) ? (JSON.parse(readFileSync(report, 'utf8')) as FileResult[]) : [];
   // Not every project has slow files.
   const isWhole = patterns.length === 0 && paces?.includes('quick') !== false;
   return { parts: countFiles(files, { projects, exitCode: code, isWhole }), files };
 }
 
-/** @returns {TestServer[]} the servers that `npm test` or a global setup has started */
-export const readTestServers = () =>
-  /** @type {TestServer[]} */ (JSON.parse(process.env['SPOOL_TEST_SERVERS'] ?? '[]'));
+/** @returns the servers that `npm test` or a global setup has started */
+export const readTestServers = (): TestServer[] =>
+  JSON.parse(process.env['SPOOL_TEST_SERVERS'] ?? '[]') as TestServer[];
 
 /**
  * Counts the files of a Jest run by project. A project without any passed test counts as one failure, unless only some
  * files were selected. A run that failed without a failed test (a crash, a timeout) or ran nothing counts as one
  * failure.
- *
- * @param {FileResult[]} files
- * @param {{ projects: string[], exitCode: number, isWhole: boolean }} run
- * @returns {PartResult[]}
  */
-export function countFiles(files, { projects, exitCode, isWhole }) {
+export function countFiles(
+  files: FileResult[],
+  { projects, exitCode, isWhole }: { projects: string[]; exitCode: number; isWhole: boolean },
+): PartResult[] {
   const parts = projects.map((part) => {
     const own = files.filter(({ project }) => project === part);
-    const sum = (/** @type {'passed' | 'failed' | 'skipped' | 'seconds'} */ key) =>
+    const sum = (key: 'passed' | 'failed' | 'skipped' | 'seconds') =>
       own.reduce((total, file) => total + file[key], 0);
     const isMissing = isWhole && sum('passed') + sum('failed') === 0;
     const failed = isMissing ? 1 : sum('failed');
@@ -204,11 +217,7 @@ export function countFiles(files, { projects, exitCode, isWhole }) {
   return isUnexplained ? [...parts, { part: 'Jest', passed: 0, failed: 1, skipped: 0, seconds: 0 }] : parts;
 }
 
-/**
- * @param {PartResult[]} parts
- * @returns {{ passed: number, failed: number }}
- */
-export function sumParts(parts) {
+export function sumParts(parts: PartResult[]): { passed: number; failed: number } {
   return parts.reduce(
     (sum, { passed, failed }) => ({ passed: sum.passed + passed, failed: sum.failed + failed }),
     { passed: 0, failed: 0 },
@@ -216,21 +225,18 @@ export function sumParts(parts) {
 }
 
 /**
- * @param {string[][]} rows the first one is the header
- * @param {number} textColumns the number of columns that are aligned to the left
+ * @param rows the first one is the header
+ * @param textColumns the number of columns that are aligned to the left
  */
-function formatColumns(rows, textColumns) {
+function formatColumns(rows: string[][], textColumns: number) {
   const widths = rows[0]?.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0))) ?? [];
-  const align = (/** @type {string} */ cell, /** @type {number} */ column) =>
+  const align = (cell: string, column: number) =>
     column < textColumns ? cell.padEnd(widths[column] ?? 0) : cell.padStart(widths[column] ?? 0);
   return rows.map((row) => row.map(align).join('  ').trimEnd()).join('\n');
 }
 
-/**
- * @param {PartResult[]} parts
- * @returns {string} one line for each part, in columns
- */
-export function formatParts(parts) {
+/** @returns one line for each part, in columns */
+export function formatParts(parts: PartResult[]): string {
   const rows = parts.map(({ part, passed, failed, skipped, seconds }) => [
     part,
     ...[passed, failed, skipped].map(String),
@@ -239,11 +245,8 @@ export function formatParts(parts) {
   return formatColumns([['part', 'passed', 'failed', 'skipped', 'seconds'], ...rows], 1);
 }
 
-/**
- * @param {FileResult[]} files
- * @returns {string} the slowest ten files, in columns
- */
-export function formatSlowest(files) {
+/** @returns the slowest ten files, in columns */
+export function formatSlowest(files: FileResult[]): string {
   const rows = files
     .toSorted((left, right) => right.seconds - left.seconds)
     .slice(0, slowestCount)
@@ -251,12 +254,9 @@ export function formatSlowest(files) {
   return formatColumns([['slowest files', 'project', 'seconds'], ...rows], 2);
 }
 
-/**
- * @param {FileResult[]} files
- * @returns {string} the first lines of each failure, for a reader who has only the end of the output
- */
-export function formatFailures(files) {
-  const shorten = (/** @type {string} */ failure) =>
+/** @returns the first lines of each failure, for a reader who has only the end of the output */
+export function formatFailures(files: FileResult[]): string {
+  const shorten = (failure: string) =>
     failure
       .split('●')
       .slice(1)

@@ -8,9 +8,8 @@ import {
 } from '../private-database/disposable-database.ts';
 import { useOrReplace } from './find-test-servers.ts';
 import { startSeekdb } from './seekdb/server.ts';
-
-/** @typedef {import('../private-database/find-server.ts').DatabaseServer} DatabaseServer */
-/** @typedef {import('./test-run.ts').TestServer} TestServer */
+import type { DatabaseServer } from '../private-database/find-server.ts';
+import type { TestServer } from './test-run.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -27,30 +26,23 @@ const testServerOptionsOfKind = { mariadb: [], mysql: ['--performance-schema=OFF
 /** Where the package is built, tests start its bundles, which load faster. */
 export const bundledPrograms = { SPOOL_TEST_PROGRAMS: path.join(root, 'dist/spool/apps/api/dist') };
 
-/**
- * The folder of initialised data directories, which make starts cheap, as a variable.
- *
- * @param {string} directory
- */
-export const preparedFolders = (directory) => ({
+/** The folder of initialised data directories, which make starts cheap, as a variable. */
+export const preparedFolders = (directory: string) => ({
   [templatesVariable]: path.join(directory, 'templates'),
 });
 
 /**
  * Creates the data that the servers of a run copy, which shows whether a server may use the run's folder.
  *
- * @param {DatabaseServer} found
- * @param {string} directory
- * @returns {Promise<DatabaseServer>} that server, or the one that replaces it
+ * @returns that server, or the one that replaces it
  */
-export const prepareServer = (found, directory) =>
+export const prepareServer = (found: DatabaseServer, directory: string): Promise<DatabaseServer> =>
   useOrReplace(found, (server) => createDataTemplate(server, preparedFolders(directory)[templatesVariable]));
 
-/**
- * @param {DatabaseServer} found
- * @param {{ directory: string, browser?: string | undefined }} context
- */
-async function startDatabase(found, { directory, browser }) {
+async function startDatabase(
+  found: DatabaseServer,
+  { directory, browser }: { directory: string; browser?: string | undefined },
+) {
   const templates = preparedFolders(directory)[templatesVariable];
   const server = await prepareServer(found, directory);
   const database = await startDisposableDatabase(server, {
@@ -72,11 +64,9 @@ async function startDatabase(found, { directory, browser }) {
   return { server: { kind: server.kind, name, environment }, kill: () => database.kill() };
 }
 
-/**
- * @param {string} directory
- * @returns {Promise<{ servers: TestServer[], kill: () => Promise<unknown> }>}
- */
-export async function startOceanBase(directory) {
+export async function startOceanBase(
+  directory: string,
+): Promise<{ servers: TestServer[]; kill: () => Promise<unknown> }> {
   const database = await startSeekdb({ directory: path.join(directory, 'oceanbase') });
   const { kind, version, rootUrl } = database;
   const environment = {
@@ -87,14 +77,11 @@ export async function startOceanBase(directory) {
   return { servers: [{ kind, name: `OceanBase ${version}`, environment }], kill: () => database.kill() };
 }
 
-/**
- * Starts all servers, or none.
- *
- * @param {DatabaseServer[]} servers
- * @param {{ directory: string, browser?: string | undefined }} context
- * @returns {Promise<{ servers: TestServer[], kill: () => Promise<unknown> }>}
- */
-export async function startDatabases(servers, { directory, browser }) {
+/** Starts all servers, or none. */
+export async function startDatabases(
+  servers: DatabaseServer[],
+  { directory, browser }: { directory: string; browser?: string | undefined },
+): Promise<{ servers: TestServer[]; kill: () => Promise<unknown> }> {
   const starts = await Promise.allSettled(
     servers.map((server) => startDatabase(server, { directory, browser })),
   );
@@ -106,11 +93,8 @@ export async function startDatabases(servers, { directory, browser }) {
   throw failed.reason;
 }
 
-/**
- * @param {TestServer[]} servers
- * @returns {string} the servers that the run covered, and how to cover the other kind
- */
-export function describeCoverage(servers) {
+/** @returns the servers that the run covered, and how to cover the other kind */
+export function describeCoverage(servers: TestServer[]): string {
   const covered = servers.map(({ name }) => name).join(' and ');
   const missing = Object.values(serverNames).filter((name) => !covered.includes(name));
   const advice = missing.map((name) => ` Not covered: ${name}. tools/testing/README.md says how to add it.`);

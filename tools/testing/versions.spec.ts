@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { read } from '../deployment/support.js';
+import { read } from '../deployment/support.ts';
 
 const rows = new Map(
   read('docs/reference/versions.md')
@@ -62,7 +62,7 @@ describe('The table of supported versions', () => {
   });
 
   it.each([
-    ['Node', series(pinned('package.json', /"node": "\^([\d.]+)/g))],
+    ['Node', series(pinned('package.json', /"node": ">=([\d.]+)/g))],
     ['Python', pinned('sdks/python/pyproject.toml', /^requires-python = (.*)/gm)],
     ['pydantic', pinned('sdks/python/pyproject.toml', /"pydantic>=([\d.]+)/g)],
     ['Java', pinned('sdks/java/pom.xml', /<maven\.compiler\.release>(\d+)/g)],

@@ -1,10 +1,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import {
-  type PrivateDatabase,
-  startPrivateDatabase,
-} from '../../../tools/private-database/disposable-database.ts';
+import type { PrivateDatabase } from '../../../tools/private-database/database-handle.ts';
+import { startPrivateDatabase } from '../../../tools/private-database/disposable-database.ts';
 
 export { findServerKinds } from '../../../tools/private-database/disposable-database.ts';
 

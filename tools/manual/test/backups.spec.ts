@@ -13,8 +13,8 @@ import { generateApiKey, writeApiKey } from '@spool/api/shared/credentials.js';
 import { blockWith } from '@spool/test-bed/support/manual.js';
 import { adminPassword, forAllTests } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { runWithServer } from './support/running-pages.js';
-import { setUpTerminal } from './support/terminal.js';
+import { runWithServer } from './support/running-pages.ts';
+import { setUpTerminal } from './support/terminal.ts';
 
 const page = 'back-up-and-restore.md';
 const apiKey = writeApiKey(generateApiKey());

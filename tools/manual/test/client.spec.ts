@@ -3,7 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { TaskSummary } from '@spool/contracts';
 import { codeOf } from '@spool/test-bed/support/manual.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
-import { setUpTerminal } from './support/terminal.js';
+import { setUpTerminal } from './support/terminal.ts';
 
 const spool = setUpSpool();
 const terminal = setUpTerminal(spool);

@@ -9,7 +9,7 @@ import { codeBlocksOf, inRepository } from '@spool/test-bed/support/manual.js';
 import { setUpRecordingReceiver } from '@spool/test-bed/support/recording-receiver.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { setUpTerminal } from './support/terminal.js';
+import { setUpTerminal } from './support/terminal.ts';
 
 const spool = setUpSpool({ environment: { SPOOL_PUSH_ALLOW: '127.0.0.1' } });
 const tasks = new TaskCalls(spool.call);

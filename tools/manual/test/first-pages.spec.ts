@@ -5,7 +5,7 @@ import { beforeAll, describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import { codeBlocksOf, codeOf, runShell } from '@spool/test-bed/support/manual.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
-import { setUpTerminal } from './support/terminal.js';
+import { setUpTerminal } from './support/terminal.ts';
 
 const spool = setUpSpool({ environment: { SPOOL_PUSH_ALLOW: '127.0.0.0/8' } });
 const { folder, save, run } = setUpTerminal(spool);

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { LeasedTask, Task } from '@spool/contracts';
 import { codeBlocksOf } from '@spool/test-bed/support/manual.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
-import { setUpTerminal } from './support/terminal.js';
+import { setUpTerminal } from './support/terminal.ts';
 
 const spool = setUpSpool();
 

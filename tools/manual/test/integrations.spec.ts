@@ -7,7 +7,7 @@ import { SpoolClient } from '@spool/client';
 import { findFreePort } from '@spool/test-bed/replica.js';
 import { codeBlocksOf, inRepository } from '@spool/test-bed/support/manual.js';
 import { createTestDatabase, setUpSpool } from '@spool/test-bed/support/spool.js';
-import { setUpTerminal } from './support/terminal.js';
+import { setUpTerminal } from './support/terminal.ts';
 
 const spool = setUpSpool();
 const { folder, save, run, compile } = setUpTerminal(spool);

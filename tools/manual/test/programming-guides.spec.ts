@@ -8,8 +8,8 @@ import { SpoolClient } from '@spool/client';
 import { makeSignal } from '@spool/test-bed/support/eventually.js';
 import { codeOf } from '@spool/test-bed/support/manual.js';
 import { forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
-import { testGuides } from './support/guide-examples.js';
-import { setUpTerminal } from './support/terminal.js';
+import { testGuides } from './support/guide-examples.ts';
+import { setUpTerminal } from './support/terminal.ts';
 
 const spool = setUpSpool();
 const terminal = setUpTerminal(spool);

@@ -16,8 +16,8 @@ import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
 import { forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { hourMs, TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { comparable } from './support/shown-output.js';
-import { setUpTerminal } from './support/terminal.js';
+import { comparable } from './support/shown-output.ts';
+import { setUpTerminal } from './support/terminal.ts';
 
 const spool = setUpSpool({ environment: { ...loopbackAllowed, SPOOL_PUBLIC_URL: 'https://spool.example' } });
 const terminal = setUpTerminal(spool);

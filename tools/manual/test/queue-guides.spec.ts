@@ -9,9 +9,9 @@ import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
 import { forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { testGuides } from './support/guide-examples.js';
-import { comparable } from './support/shown-output.js';
-import { setUpTerminal } from './support/terminal.js';
+import { testGuides } from './support/guide-examples.ts';
+import { comparable } from './support/shown-output.ts';
+import { setUpTerminal } from './support/terminal.ts';
 
 const spool = setUpSpool({ environment: loopbackAllowed });
 const terminal = setUpTerminal(spool);

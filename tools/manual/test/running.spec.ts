@@ -17,8 +17,8 @@ import { makeDead, OperationCalls, workOff } from '@spool/test-bed/support/opera
 import { blocksOf, blockWith } from '@spool/test-bed/support/manual.js';
 import { createTestDatabase, forAllTests, freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { runWithServer, tableOf, textOf } from './support/running-pages.js';
-import { setUpTerminal } from './support/terminal.js';
+import { runWithServer, tableOf, textOf } from './support/running-pages.ts';
+import { setUpTerminal } from './support/terminal.ts';
 
 const settingsOf = (page: string) =>
   Object.fromEntries(

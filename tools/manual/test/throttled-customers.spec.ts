@@ -6,7 +6,7 @@ import { codeBlocksOf } from '@spool/test-bed/support/manual.js';
 import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
 import { forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { setUpTerminal } from './support/terminal.js';
+import { setUpTerminal } from './support/terminal.ts';
 
 const spool = setUpSpool({ environment: loopbackAllowed });
 const terminal = setUpTerminal(spool, []);

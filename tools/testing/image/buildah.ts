@@ -1,18 +1,13 @@
 /** Builds and runs the image without a container engine. All that buildah stores is in the folder of the run. */
 import path from 'node:path';
-import { outputOf, startInBackground } from './commands.ts';
+import { outputOf, startInBackground, type Command } from './commands.ts';
 import { installStandIn, standInName } from './stand-in.ts';
-
-/** @typedef {import('./commands.ts').Command} Command */
+import type { Engine, ImageConfig } from './engine.ts';
 
 const base = 'localhost/spool-base';
 const image = 'localhost/spool';
 
-/**
- * @param {(...options: string[]) => Promise<string>} buildah
- * @param {AbortSignal} signal
- */
-async function makeBase(buildah, signal) {
+async function makeBase(buildah: (...options: string[]) => Promise<string>, signal: AbortSignal) {
   const container = await buildah('from', 'scratch');
   await buildah('copy', container, await installStandIn(signal), '/');
   const variables = [
@@ -31,23 +26,21 @@ async function makeBase(buildah, signal) {
   await buildah('commit', '--rm', '--format=docker', container, base);
 }
 
-/** @type {import('./engine.mjs').Engine} */
-export async function buildWithBuildah({ checkout, directory, signal }) {
+export const buildWithBuildah: Engine = async ({ checkout, directory, signal }) => {
   if (process.getuid?.() !== 0) throw new Error('With buildah, this test must run as root.');
-  /** @type {Command} */
-  const program = [
+  const program: Command = [
     'buildah',
     '--storage-driver=vfs',
     `--root=${path.join(directory, 'storage')}`,
     `--runroot=${path.join(directory, 'run')}`,
   ];
-  const buildah = (/** @type {string[]} */ ...options) => outputOf([...program, ...options], signal);
+  const buildah = (...options: string[]) => outputOf([...program, ...options], signal);
   await makeBase(buildah, signal);
   const build = ['build', '--isolation=chroot', '--pull-never', '--format=docker', `--tag=${image}`];
   await buildah(...build, `--build-arg=BASE_IMAGE=${base}`, `--file=${checkout}/docker/Dockerfile`, checkout);
-  const inspected = /** @type {{ Docker: { config: import('./engine.mjs').ImageConfig } }} */ (
-    JSON.parse(await buildah('inspect', '--type=image', image))
-  );
+  const inspected = JSON.parse(await buildah('inspect', '--type=image', image)) as {
+    Docker: { config: ImageConfig };
+  };
   const { config } = inspected.Docker;
   return {
     description: `buildah in a chroot, on ${standInName}`,
@@ -69,7 +62,7 @@ export async function buildWithBuildah({ checkout, directory, signal }) {
         'sh',
         ...config.Cmd,
       ]);
-      const end = (/** @type {NodeJS.Signals} */ name) => {
+      const end = (name: NodeJS.Signals) => {
         const pid = /^process (\d+)$/m.exec(main.output())?.[1];
         if (pid !== undefined && !main.hasEnded()) process.kill(Number(pid), name);
         return main.exitCode;
@@ -82,4 +75,4 @@ export async function buildWithBuildah({ checkout, directory, signal }) {
       };
     },
   };
-}
+};

@@ -2,26 +2,28 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
+import type { Page } from 'playwright-core';
 import { findFreePort } from '../../system/free-port.ts';
+import type { Container, ImageConfig } from './engine.ts';
 
-/**
- * @typedef {object} Subject
- * @property {import('./engine.mjs').Container} container
- * @property {import('./engine.mjs').ImageConfig} config
- * @property {string} ids the expected user and group
- * @property {string} url
- * @property {import('playwright-core').Page} page
- * @property {(...options: string[]) => Promise<string>} spool the command line in the container
- */
+interface Subject {
+  container: Container;
+  config: ImageConfig;
+  /** The expected user and group. */
+  ids: string;
+  url: string;
+  page: Page;
+  /** The command line in the container. */
+  spool: (...options: string[]) => Promise<string>;
+}
 
-/** @param {Subject} subject */
-const readCredentials = async ({ container }) =>
-  /** @type {{ password: string, apiKey: string }} */ (
-    JSON.parse(await container.exec(['cat', '/var/lib/spool/first-credentials.json']))
-  );
+const readCredentials = async ({ container }: Subject) =>
+  JSON.parse(await container.exec(['cat', '/var/lib/spool/first-credentials.json'])) as {
+    password: string;
+    apiKey: string;
+  };
 
-/** @type {Record<string, (subject: Subject) => Promise<unknown>>} */
-export const checks = {
+export const checks: Record<string, (subject: Subject) => Promise<unknown>> = {
   async 'has a numeric user that cannot change the programs'({ container, config, ids }) {
     assert.match(config.User, /^[1-9]\d*:\d+$/);
     assert.equal(await container.exec(['sh', '-c', 'echo "$(id -u):$(id -g)"']), ids);

@@ -1,14 +1,10 @@
 /** Runs the programs of the image's test. */
 import { execFile, spawn } from 'node:child_process';
 
-/** @typedef {readonly [string, ...string[]]} Command */
+export type Command = readonly [string, ...string[]];
 
-/**
- * @param {Command} command
- * @param {AbortSignal} [signal]
- * @returns {Promise<string>} the standard output; an error has all output
- */
-export const outputOf = ([program, ...options], signal) =>
+/** @returns the standard output; an error has all output */
+export const outputOf = ([program, ...options]: Command, signal?: AbortSignal): Promise<string> =>
   new Promise((resolve, reject) => {
     const child = execFile(program, options, { signal, maxBuffer: Infinity }, (error, output) => {
       if (error === null) resolve(output.trim());
@@ -19,13 +15,12 @@ export const outputOf = ([program, ...options], signal) =>
     child.stdin?.end();
   });
 
-/** @param {Command} command a program that runs until it is stopped */
-export function startInBackground([program, ...options]) {
+/** @param command a program that runs until it is stopped */
+export function startInBackground([program, ...options]: Command) {
   const child = spawn(program, options, { stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';
   for (const stream of [child.stdout, child.stderr])
-    stream.setEncoding('utf8').on('data', (/** @type {string} */ text) => (output += text));
-  /** @type {Promise<number | null>} */
-  const exitCode = new Promise((resolve) => child.once('close', resolve));
+    stream.setEncoding('utf8').on('data', (text: string) => (output += text));
+  const exitCode = new Promise<number | null>((resolve) => child.once('close', resolve));
   return { exitCode, output: () => output, hasEnded: () => (child.exitCode ?? child.signalCode) !== null };
 }

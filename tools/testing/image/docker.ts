@@ -1,17 +1,17 @@
 /** Builds the image on its default base, and runs it with the restrictions of the Compose files. */
 import { randomUUID } from 'node:crypto';
 import { outputOf, startInBackground } from './commands.ts';
+import type { Engine, ImageConfig } from './engine.ts';
 
 const restrictions = ['--read-only', '--cap-drop=ALL', '--security-opt=no-new-privileges'];
 
-/** @type {import('./engine.mjs').Engine} */
-export async function buildWithDocker({ checkout, signal }) {
-  const docker = (/** @type {string[]} */ ...options) => outputOf(['docker', ...options], signal);
+export const buildWithDocker: Engine = async ({ checkout, signal }) => {
+  const docker = (...options: string[]) => outputOf(['docker', ...options], signal);
   const image = `spool-test:${randomUUID()}`;
   await docker('build', `--tag=${image}`, `--file=${checkout}/docker/Dockerfile`, checkout);
-  const config = /** @type {import('./engine.mjs').ImageConfig} */ (
-    JSON.parse(await docker('image', 'inspect', '--format={{json .Config}}', image))
-  );
+  const config = JSON.parse(
+    await docker('image', 'inspect', '--format={{json .Config}}', image),
+  ) as ImageConfig;
   return {
     description: 'Docker, on the default base image',
     config,
@@ -30,4 +30,4 @@ export async function buildWithDocker({ checkout, signal }) {
     },
     remove: () => outputOf(['docker', 'image', 'rm', image]),
   };
-}
+};

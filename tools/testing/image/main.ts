@@ -9,6 +9,7 @@ import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import type { Page } from 'playwright-core';
 import { preparePackages } from '../../build/prepare.ts';
 import { startPrivateDatabase } from '../../private-database/disposable-database.ts';
 import { findTestServers } from '../find-test-servers.ts';
@@ -20,6 +21,7 @@ import { buildWithBuildah } from './buildah.ts';
 import { checks } from './checks.ts';
 import { outputOf } from './commands.ts';
 import { buildWithDocker } from './docker.ts';
+import type { Container, Image } from './engine.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 /** The image's own user, and one as OpenShift assigns it: in group 0, and not in /etc/passwd. */
@@ -28,11 +30,9 @@ const stepTimeoutMs = 180_000;
 
 const { signal, exitCode } = listenForStop();
 const counts = { passed: 0, failed: 0 };
-/** @type {(() => unknown)[]} */
-const cleanUps = [];
+const cleanUps: (() => unknown)[] = [];
 
-/** @param {unknown} error */
-function fail(error) {
+function fail(error: unknown) {
   counts.failed += 1;
   console.error(error instanceof Error ? error.message : error);
 }
@@ -48,8 +48,8 @@ async function chooseEngine() {
   );
 }
 
-/** Only their owner can read the copies, as in a clone under `umask 077`. @param {string} checkout */
-async function copyWorkingTree(checkout) {
+/** Only their owner can read the copies, as in a clone under `umask 077`. */
+async function copyWorkingTree(checkout: string) {
   const listed = await outputOf([
     'git',
     '-C',
@@ -67,8 +67,7 @@ async function copyWorkingTree(checkout) {
   }
 }
 
-/** @param {Promise<unknown>} step */
-const inTime = (step) =>
+const inTime = (step: Promise<unknown>) =>
   Promise.race([
     step,
     wait(stepTimeoutMs, undefined, { ref: false }).then(() => {
@@ -76,19 +75,17 @@ const inTime = (step) =>
     }),
   ]);
 
-/** @param {import('./engine.mjs').Container} container */
-async function waitUntilReady(container) {
+async function waitUntilReady(container: Container) {
   while (!container.output().includes('Spool is ready at ')) {
     if (container.hasEnded()) throw new Error(`The container has ended:\n${container.output()}`);
     await wait(100);
   }
 }
 
-/**
- * @param {import('./engine.mjs').Image} image
- * @param {{ user: string | undefined, directory: string, page: import('playwright-core').Page }} context
- */
-async function testContainer(image, { user, directory, page }) {
+async function testContainer(
+  image: Image,
+  { user, directory, page }: { user: string | undefined; directory: string; page: Page },
+) {
   const ids = user ?? image.config.User;
   console.log(`\nThe container of user ${ids}`);
   const database = await startPrivateDatabase({ directory: mkdtempSync(path.join(directory, 'database-')) });
@@ -99,7 +96,7 @@ async function testContainer(image, { user, directory, page }) {
   const container = await image.start({ user, variables });
   cleanUps.push(() => container.remove());
   await inTime(waitUntilReady(container));
-  const spool = (/** @type {string[]} */ ...options) => container.exec(['spool', '--url', url, ...options]);
+  const spool = (...options: string[]) => container.exec(['spool', '--url', url, ...options]);
   for (const [title, check] of Object.entries(checks)) {
     signal.throwIfAborted();
     try {

@@ -10,11 +10,8 @@ const node = '26.10.0';
 
 export const standInName = `Debian ${debian} with Node ${node}`;
 
-/**
- * @param {AbortSignal} signal
- * @returns {Promise<string>} the root of its file system, which later runs use again
- */
-export async function installStandIn(signal) {
+/** @returns the root of its file system, which later runs use again */
+export async function installStandIn(signal: AbortSignal): Promise<string> {
   const folder = path.join(homedir(), '.cache', 'spool-ci', `image-${debian}-${node}`);
   const files = path.join(folder, 'files');
   const complete = path.join(folder, 'complete');

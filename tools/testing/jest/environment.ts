@@ -1,8 +1,8 @@
-/** Jest's environment for Node, without the two costs of its sandbox that grow with the work of a test. */
-import { AsyncLocalStorage } from 'node:async_hooks';
+/** Jest's environment for Node, with the paces and the seed of a run, and with faster globals in the sandbox. */
 import path from 'node:path';
 import { runInContext } from 'node:vm';
 import { TestEnvironment } from 'jest-environment-node';
+import type { Event, State } from 'jest-circus';
 import { dropSlowerTests, paceOf, readChosenPaces } from '../paces.ts';
 import { readGivenSeed } from '../seed.ts';
 
@@ -10,37 +10,17 @@ import { readGivenSeed } from '../seed.ts';
 const constantGlobals =
   'Array, BigInt, Boolean, Buffer, Error, JSON, Map, Math, Number, Object, Promise, Reflect, Set, String, Symbol, Uint8Array, WeakMap';
 
-/**
- * Before Node 24 every promise of a process pays for every storage that was ever used, and a storage keeps its sandbox
- * in memory. Jest and Playwright make new ones for each file and never disable them.
- *
- * @type {Set<AsyncLocalStorage<unknown>>}
- */
-const usedStorages = new Set();
-AsyncLocalStorage.prototype.run = new Proxy(Reflect.get(AsyncLocalStorage.prototype, 'run'), {
-  /** @returns {unknown} */
-  apply(run, /** @type {AsyncLocalStorage<unknown>} */ storage, parameters) {
-    usedStorages.add(storage);
-    return Reflect.apply(run, storage, parameters);
-  },
-});
-
 export default class JestEnvironment extends TestEnvironment {
   #file;
   #pace;
 
-  /** @param {ConstructorParameters<typeof TestEnvironment>} parameters */
-  constructor(...parameters) {
+  constructor(...parameters: ConstructorParameters<typeof TestEnvironment>) {
     super(...parameters);
     this.#file = path.relative(parameters[0].projectConfig.rootDir, parameters[1].testPath);
     this.#pace = paceOf(parameters[1].testPath);
   }
 
-  /**
-   * @param {import('jest-circus').Event} event
-   * @param {import('jest-circus').State} state
-   */
-  handleTestEvent(event, state) {
+  handleTestEvent(event: Event, state: State) {
     if (event.name === 'run_start') dropSlowerTests(state.rootDescribeBlock, this.#pace, readChosenPaces());
     if (event.name !== 'test_done' || event.test.errors.length === 0) return;
     // A test that failed with a given seed may pass without it, so its failure names the seed.
@@ -50,17 +30,9 @@ export default class JestEnvironment extends TestEnvironment {
     event.test.errors.push(Object.assign(new Error(advice), { stack: advice }));
   }
 
-  /** @override */
-  async setup() {
+  override async setup() {
     await super.setup();
     // In a sandbox each read of a global calls into C++. A constant of the script scope is read directly.
     if (this.context !== null) runInContext(`const { ${constantGlobals} } = globalThis;`, this.context);
-  }
-
-  /** @override */
-  async teardown() {
-    for (const storage of usedStorages) storage.disable();
-    usedStorages.clear();
-    await super.teardown();
   }
 }

@@ -1,24 +1,24 @@
 /** Prints the progress of a run, and writes the counts of every test file to the file that SPOOL_TEST_REPORT names. */
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
+import type { FileResult } from '../test-run.ts';
+import type { AggregatedResult, Config, Test, TestResult } from '@jest/reporters';
 
 const filesPerProgress = 10;
 
 export default class JestReporter {
-  /** @type {import('../test-run.ts').FileResult[]} */
-  files = [];
+  readonly files: FileResult[] = [];
+  readonly rootDir: string;
 
-  /** @param {import('@jest/reporters').Config.GlobalConfig} config */
-  constructor({ rootDir }) {
+  constructor({ rootDir }: Config.GlobalConfig) {
     this.rootDir = rootDir;
   }
 
-  /**
-   * @param {import('@jest/reporters').Test} test
-   * @param {import('@jest/reporters').TestResult} result
-   * @param {import('@jest/reporters').AggregatedResult} run
-   */
-  onTestResult(test, result, { numTotalTestSuites, numFailedTestSuites, startTime }) {
+  onTestResult(
+    test: Test,
+    result: TestResult,
+    { numTotalTestSuites, numFailedTestSuites, startTime }: AggregatedResult,
+  ) {
     this.files.push({
       project: test.context.config.displayName?.name ?? '',
       file: path.relative(this.rootDir, test.path),

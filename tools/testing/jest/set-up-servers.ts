@@ -9,11 +9,9 @@ import { serverAdvice, startDatabases } from '../test-servers.ts';
 export const root = fileURLToPath(new URL('../../..', import.meta.url));
 export const { signal } = new AbortController();
 
-/** @type {{ directory: string, kill: () => Promise<unknown>, environment: NodeJS.ProcessEnv } | undefined} */
-let run;
+let run: { directory: string; kill: () => Promise<unknown>; environment: NodeJS.ProcessEnv } | undefined;
 
-/** @param {NodeJS.ProcessEnv} environment */
-function replaceEnvironment(environment) {
+function replaceEnvironment(environment: NodeJS.ProcessEnv) {
   for (const name of Object.keys(process.env)) Reflect.deleteProperty(process.env, name);
   Object.assign(process.env, environment);
 }

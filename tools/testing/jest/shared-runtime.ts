@@ -12,24 +12,22 @@ import { readTestSeed } from '../seed.ts';
 import { readTestServers } from '../test-run.ts';
 import { registerSourceHooks } from './source-hooks.ts';
 
-/** @typedef {typeof import('@jest/globals')} Globals */
+type Globals = typeof import('@jest/globals');
 
 // The `expect` of a sandbox knows only the classes of that sandbox.
 export { expect };
 // Jest would not check these counts.
 for (const name of ['assertions', 'hasAssertions']) Reflect.deleteProperty(expect, name);
 
-export let { afterAll, afterEach, beforeAll, beforeEach, describe, it } =
-  /** @type {Partial<Globals>} */ ({});
+export let { afterAll, afterEach, beforeAll, beforeEach, describe, it } = {} as Partial<Globals>;
 
-/** @type {object} */
-export let jest;
+export let jest: object;
 const sharedHelpers = new Set(['fn', 'restoreAllMocks', 'setTimeout', 'spyOn']);
 
 // Its types describe only its CommonJS form.
-const { default: Runtime } = /** @type {{ default: typeof import('jest-runtime').default }} */ (
-  createRequire(import.meta.url)('jest-runtime')
-);
+const { default: Runtime } = createRequire(import.meta.url)('jest-runtime') as {
+  default: typeof import('jest-runtime').default;
+};
 
 /** Bounds a hang, not the speed: a replica starts in seconds on a busy machine. */
 const timeoutMs = 120_000;
@@ -52,8 +50,7 @@ const sharedPackages = new Set([
 let fileCount = 0;
 
 export default class SharedRuntime extends Runtime {
-  /** @param {ConstructorParameters<typeof Runtime>} parameters */
-  constructor(...parameters) {
+  constructor(...parameters: ConstructorParameters<typeof Runtime>) {
     super(...parameters);
     // A worker does not have Jest's options on its command line.
     if (process.argv.some((option) => /^--watch(All)?$/.test(option)))
@@ -64,35 +61,19 @@ export default class SharedRuntime extends Runtime {
     Object.assign(process.env, server?.environment);
   }
 
-  /**
-   * @override
-   * @template Module
-   * @param {string} from
-   * @param {string} [name]
-   * @returns {Module}
-   */
-  requireInternalModule(from, name) {
+  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the signature is Jest's
+  override requireInternalModule<Module>(from: string, name?: string): Module {
     if (name === undefined || !sharedPackages.has(name)) return super.requireInternalModule(from, name);
-    return /** @type {Module} */ (createRequire(from)(name));
+    return createRequire(from)(name) as Module;
   }
 
-  /**
-   * Node's own loader needs no `--experimental-vm-modules`.
-   *
-   * @override
-   * @param {string} file
-   */
-  unstable_shouldLoadAsEsm(file) {
+  /** Node's own loader needs no `--experimental-vm-modules`. */
+  override unstable_shouldLoadAsEsm(file: string) {
     return file.endsWith('.spec.ts');
   }
 
-  /**
-   * @override
-   * @param {string} file
-   */
-  async unstable_importModule(file) {
-    /** @type {Globals} */
-    const globals = this.requireModuleOrMock(file, '@jest/globals');
+  override async unstable_importModule(file: string) {
+    const globals: Globals = this.requireModuleOrMock(file, '@jest/globals');
     ({ afterAll, afterEach, beforeAll, beforeEach, describe, it } = globals);
     // The rest would act on the sandbox alone.
     jest = Object.fromEntries(Object.entries(globals.jest).filter(([name]) => sharedHelpers.has(name)));

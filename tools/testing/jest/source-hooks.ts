@@ -1,11 +1,10 @@
 /** Module hooks with which Node loads the TypeScript sources of the repository. */
 import { existsSync, readFileSync } from 'node:fs';
-import nodeModule from 'node:module';
+import { type LoadHookSync, registerHooks, type ResolveHookSync } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { transformSync } from '@swc/core';
+import { transformSync, type Options } from '@swc/core';
 
-/** @type {import('@swc/core').Options} */
-export const swcOptions = {
+export const swcOptions: Options = {
   jsc: {
     parser: { syntax: 'typescript', decorators: true },
     transform: { legacyDecorator: true, decoratorMetadata: true, useDefineForClassFields: false },
@@ -14,8 +13,7 @@ export const swcOptions = {
   module: { type: 'es6' },
 };
 
-/** @type {import('node:module').ResolveHook} */
-export function resolve(specifier, context, nextResolve) {
+const resolve: ResolveHookSync = (specifier, context, nextResolve) => {
   // The hooks of `registerHooks` also see `require`, which loads only built packages.
   if (context.conditions.includes('require')) return nextResolve(specifier, context);
   if (specifier === '@jest/globals')
@@ -31,10 +29,9 @@ export function resolve(specifier, context, nextResolve) {
     if (existsSync(source)) return { url: source.href, shortCircuit: true };
   }
   return nextResolve(specifier, { conditions: ['@spool/source', ...context.conditions] });
-}
+};
 
-/** @type {import('node:module').LoadHook} */
-export function load(url, context, nextLoad) {
+const load: LoadHookSync = (url, context, nextLoad) => {
   if (!new URL(url).pathname.endsWith('.ts')) return nextLoad(url, context);
   const filename = fileURLToPath(url);
   const { code } = transformSync(readFileSync(filename, 'utf8'), {
@@ -43,15 +40,6 @@ export function load(url, context, nextLoad) {
     sourceMaps: 'inline',
   });
   return { format: 'module', source: code, shortCircuit: true };
-}
+};
 
-/** Node 26 warns of `register`. Its successor is missing in Node 20, and early versions of it break CommonJS. */
-export function registerSourceHooks() {
-  if (Number.parseInt(process.versions.node, 10) < 26) return nodeModule.register(import.meta.url);
-  /** @type {unknown} */
-  const withSuccessor = nodeModule;
-  /** @type {{ registerHooks: (hooks: object) => unknown }} */ (withSuccessor).registerHooks({
-    resolve,
-    load,
-  });
-}
+export const registerSourceHooks = () => registerHooks({ resolve, load });

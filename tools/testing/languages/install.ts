@@ -15,10 +15,10 @@ const pinningFiles = [
 ];
 
 /**
- * @param {string} folder where the programs go
- * @returns {[cwd: string, program: string, ...options: string[]][][]} the steps of each language
+ * @param folder where the programs go
+ * @returns the steps of each language
  */
-function stepsInto(folder) {
+function stepsInto(folder: string): [cwd: string, program: string, ...options: string[]][][] {
   const requirements = [
     '-r',
     'tools/testing/languages/python/requirements.txt',
@@ -42,11 +42,8 @@ function stepsInto(folder) {
   ];
 }
 
-/**
- * @param {string} root the repository
- * @param {{ signal: AbortSignal }} context
- */
-export async function prepareLanguages(root, { signal }) {
+/** @param root the repository */
+export async function prepareLanguages(root: string, { signal }: { signal: AbortSignal }) {
   const folder = path.join(root, 'tools', 'testing', 'languages', 'dist');
   const hash = createHash('sha256').update(root);
   for (const file of pinningFiles) hash.update(readFileSync(path.join(root, file)));

@@ -8,7 +8,7 @@ import { withExclusiveLock } from '../../system/processes.ts';
 export const seekdbVersion = '1.4.0';
 const requirement = `pylibseekdb==${seekdbVersion}.post1`;
 const folder = path.join(homedir(), '.cache', 'spool-ci', `seekdb-${seekdbVersion}`);
-const programIn = (/** @type {string} */ root) => path.join(root, 'pylibseekdb', 'seekdb');
+const programIn = (root: string) => path.join(root, 'pylibseekdb', 'seekdb');
 
 function download() {
   const target = `${folder}.new`;
@@ -30,8 +30,8 @@ function download() {
   renameSync(target, folder);
 }
 
-/** @returns {Promise<string>} the path of the program, which is downloaded once */
-export async function installSeekdb() {
+/** @returns the path of the program, which is downloaded once */
+export async function installSeekdb(): Promise<string> {
   if (process.platform !== 'linux') throw new Error('The tests on seekdb need Linux.');
   mkdirSync(path.dirname(folder), { recursive: true });
   await withExclusiveLock(`${folder}.lock`, () =>

@@ -10,6 +10,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { identifyProcess, isAlive } from '../../system/process-identity.ts';
 import { installSeekdb, seekdbVersion } from './install.ts';
+import type { PrivateDatabase } from '../../private-database/database-handle.ts';
 
 const relayProgram = fileURLToPath(new URL('relay.ts', import.meta.url));
 const startTimeoutMs = 180_000;
@@ -26,11 +27,7 @@ const network = [
 
 const parameters = ['log_disk_size=2G', 'memory_limit=4G', 'enable_perf_event=False'];
 
-/**
- * @param {string} program
- * @param {string} directory
- */
-function launch(program, directory) {
+function launch(program: string, directory: string) {
   const log = openSync(path.join(directory, 'server.log'), 'a');
   const namespaces = process.getuid?.() === 0 ? ['--net'] : ['--net', '--map-root-user'];
   const options = [
@@ -56,11 +53,10 @@ function launch(program, directory) {
 }
 
 /**
- * @param {string} directory
- * @param {number} port 0 for a free one
- * @param {string} identity of the server
+ * @param port 0 for a free one
+ * @param identity of the server
  */
-async function startRelay(directory, port, identity) {
+async function startRelay(directory: string, port: number, identity: string) {
   const relay = spawn(process.execPath, [relayProgram, String(port), identity], {
     // The path of a socket has a short limit.
     cwd: path.join(directory, 'run'),
@@ -79,11 +75,8 @@ async function startRelay(directory, port, identity) {
   };
 }
 
-/**
- * @param {string} rootUrl
- * @returns {Promise<boolean>} false while the server does not take writes
- */
-async function createDatabase(rootUrl) {
+/** @returns false while the server does not take writes */
+async function createDatabase(rootUrl: string): Promise<boolean> {
   // Scripts load this module before the packages are installed.
   const { createConnection } = await import('mysql2/promise');
   const connection = await createConnection({ uri: rootUrl }).catch(() => undefined);
@@ -96,17 +89,19 @@ async function createDatabase(rootUrl) {
   }
 }
 
-/** @param {{ pid: number, identity: string }[]} processes */
-async function killAll(processes) {
+async function killAll(processes: { pid: number; identity: string }[]) {
   for (const { pid, identity } of processes) if (isAlive(identity)) process.kill(pid, 'SIGKILL');
   while (processes.some(({ identity }) => isAlive(identity))) await wait(pollMs);
 }
 
-/**
- * @param {{ directory: string, port?: number | undefined }} place a second start in a folder finds the data of the first
- * @returns {Promise<import('../../private-database/disposable-database.ts').PrivateDatabase>}
- */
-export async function startSeekdb({ directory, port = 0 }) {
+/** @param place a second start in a folder finds the data of the first */
+export async function startSeekdb({
+  directory,
+  port = 0,
+}: {
+  directory: string;
+  port?: number | undefined;
+}): Promise<PrivateDatabase> {
   const program = await installSeekdb();
   mkdirSync(path.join(directory, 'run'), { recursive: true });
   const server = launch(program, directory);

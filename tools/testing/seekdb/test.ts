@@ -1,8 +1,6 @@
 /** The integration tests and the prover on seekdb. */
-import { runJest, runProver } from '../test-run.ts';
+import { runJest, runProver, type Context } from '../test-run.ts';
 import { preparedFolders, startOceanBase } from '../test-servers.ts';
-
-/** @typedef {import('../test-run.ts').Context} Context */
 
 export const oceanBaseParts = ['oceanbase', 'oceanbase-short'];
 
@@ -31,11 +29,8 @@ const whole = {
   ],
 };
 
-/**
- * @param {string[]} files patterns of test files; empty: all
- * @param {Context} context
- */
-async function runIntegration(files, context) {
+/** @param files patterns of test files; empty: all */
+async function runIntegration(files: string[], context: Context) {
   const { servers, kill } = await startOceanBase(context.directory);
   try {
     return await runJest(['integration oceanbase'], files, { ...context, servers });
@@ -44,11 +39,11 @@ async function runIntegration(files, context) {
   }
 }
 
-/**
- * @param {{ parts: Set<string>, patterns: string[] }} selection with patterns, only those files run
- * @param {Context} context
- */
-export async function testOceanBase({ parts, patterns }, context) {
+/** @param selection with patterns, only those files run */
+export async function testOceanBase(
+  { parts, patterns }: { parts: Set<string>; patterns: string[] },
+  context: Context,
+) {
   const { files, minutes, stages } = parts.has('oceanbase') ? whole : short;
   if (patterns.length > 0) return await runIntegration(patterns, context);
   const tests = await runIntegration(files, context);

@@ -7,11 +7,13 @@ import { runQuietly, withExclusiveLock } from '../../system/processes.ts';
 const cache = path.join(homedir(), '.cache', 'spool-ci');
 
 /**
- * @param {{ title: string, folder: string, packages: string[] }} wanted the folder's name must change with the packages
- * @param {AbortSignal} signal
- * @returns {Promise<string>} the folder of the programs
+ * @param wanted the folder's name must change with the packages
+ * @returns the folder of the programs
  */
-async function installPackages({ title, folder, packages }, signal) {
+async function installPackages(
+  { title, folder, packages }: { title: string; folder: string; packages: string[] },
+  signal: AbortSignal,
+): Promise<string> {
   const prefix = path.join(cache, folder);
   const complete = path.join(prefix, 'complete');
   const install = async () => {
@@ -32,12 +34,8 @@ async function installPackages({ title, folder, packages }, signal) {
   return path.join(prefix, 'bin');
 }
 
-/**
- * @param {string} version
- * @param {AbortSignal} signal
- * @returns {Promise<string>} the path of its `mysqld`
- */
-export async function installMysql(version, signal) {
+/** @returns the path of its `mysqld` */
+export async function installMysql(version: string, signal: AbortSignal): Promise<string> {
   const wanted = {
     title: `MySQL ${version}`,
     folder: `mysql-${version}`,
@@ -46,11 +44,8 @@ export async function installMysql(version, signal) {
   return path.join(await installPackages(wanted, signal), 'mysqld');
 }
 
-/**
- * @param {AbortSignal} [signal]
- * @returns {Promise<string>} the folder of the control plane's programs, `kubectl` and `helm`
- */
-export function installKubernetes(signal = new AbortController().signal) {
+/** @returns the folder of the control plane's programs, `kubectl` and `helm` */
+export function installKubernetes(signal: AbortSignal = new AbortController().signal): Promise<string> {
   const [kubernetes, etcd, helm] = ['1.34.3', '3.4.16', '4.2.0'];
   const packages = [
     `kubernetes-server=${kubernetes}`,

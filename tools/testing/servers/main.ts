@@ -11,10 +11,12 @@ import { fileURLToPath } from 'node:url';
 import { prepareBuild, preparePackages } from '../../build/prepare.ts';
 import { listenForStop } from '../../system/processes.ts';
 import { installMysql } from './install-conda.ts';
-import { checkRefusal } from './refusal.ts';
+import { checkRefusal, type Counts } from './refusal.ts';
 
-/** @typedef {{ passed: number, failed: number }} Counts */
-/** @typedef {{ name: string, run: () => Promise<Counts> }} Step */
+interface Step {
+  name: string;
+  run: () => Promise<Counts>;
+}
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const refusedVersions = ['8.0.19', '8.0.20'];
@@ -24,14 +26,8 @@ const testedVersions = ['8.0.21', '8.4.2', '9.6.0'];
 const stop = listenForStop();
 const { signal } = stop;
 
-/**
- * Runs a part of `npm test`. A run that ends badly, or without its counts, is at least one failure.
- *
- * @param {string} part
- * @param {Record<string, string>} [variables]
- * @returns {Promise<Counts>}
- */
-async function runPart(part, variables = {}) {
+/** Runs a part of `npm test`. A run that ends badly, or without its counts, is at least one failure. */
+async function runPart(part: string, variables: Record<string, string> = {}): Promise<Counts> {
   const env = { ...process.env, SPOOL_TEST_MYSQLD: '', SPOOL_TEST_REQUIRED_SERVERS: '', ...variables };
   const child = spawn(process.execPath, ['tools/test.ts', part], {
     cwd: root,
@@ -41,7 +37,7 @@ async function runPart(part, variables = {}) {
   const end = () => void child.kill();
   signal.addEventListener('abort', end);
   let tail = '';
-  child.stdout.setEncoding('utf8').on('data', (/** @type {string} */ chunk) => {
+  child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
     process.stdout.write(chunk);
     tail = `${tail}${chunk}`.slice(-100);
   });
@@ -51,15 +47,9 @@ async function runPart(part, variables = {}) {
   return { passed: Number(passed), failed: Math.max(Number(failed), child.exitCode === 0 ? 0 : 1) };
 }
 
-/**
- * Installs the servers first, so that a missing one ends the run before its long steps.
- *
- * @param {boolean} isShort
- * @returns {Promise<Step[]>}
- */
-async function prepareSteps(isShort) {
-  /** @type {Step[]} */
-  const steps = [];
+/** Installs the servers first, so that a missing one ends the run before its long steps. */
+async function prepareSteps(isShort: boolean): Promise<Step[]> {
+  const steps: Step[] = [];
   for (const version of isShort ? refusedVersions.slice(0, 1) : refusedVersions) {
     const binary = await installMysql(version, signal);
     steps.push({ name: `refusal of MySQL ${version}`, run: () => checkRefusal(root, { version, binary }) });
@@ -79,17 +69,15 @@ async function prepareSteps(isShort) {
   ];
 }
 
-/** @param {unknown} error */
-const printError = (error) => console.error(error instanceof Error ? error.message : error);
+const printError = (error: unknown) => console.error(error instanceof Error ? error.message : error);
 
-/** @param {Counts} counts */
-const formatCounts = ({ passed, failed }) => `${passed} passed, ${failed} failed`;
+const formatCounts = ({ passed, failed }: Counts) => `${passed} passed, ${failed} failed`;
 
 /**
- * @param {string[]} options the command line
- * @returns {Promise<number>} the exit code
+ * @param options the command line
+ * @returns the exit code
  */
-async function testServers(options) {
+async function testServers(options: string[]): Promise<number> {
   if (options.some((option) => option !== '--short'))
     throw new Error('Use: npm run test:servers [-- --short]');
   if (process.platform !== 'linux') throw new Error('These tests need Linux.');

@@ -6,6 +6,11 @@ import { startDisposableDatabase } from '../../private-database/disposable-datab
 import { upgradeOf } from '../../private-database/server-versions.ts';
 import { makeTestDirectory, removeTestDirectory } from '../test-directory.ts';
 
+export interface Counts {
+  passed: number;
+  failed: number;
+}
+
 const programs = { 'a start': ['main.js'], 'spool migrate up': ['migrate.js', 'up'] };
 /** A start that is not refused would serve for ever. */
 const timeoutMs = 60_000;
@@ -13,12 +18,13 @@ const timeoutMs = 60_000;
 /**
  * Each program must fail with one line that names the version and its upgrade, and must create no table.
  *
- * @param {string} root the repository, with a build
- * @param {{ version: string, binary: string }} mysql
- * @returns {Promise<import('./main.ts').Counts>}
+ * @param root the repository, with a build
  */
-export async function checkRefusal(root, mysql) {
-  const server = { ...mysql, kind: /** @type {const} */ ('mysql'), environment: process.env };
+export async function checkRefusal(
+  root: string,
+  mysql: { version: string; binary: string },
+): Promise<Counts> {
+  const server = { ...mysql, kind: 'mysql' as const, environment: process.env };
   const expected = [`MySQL ${server.version}`, `Install MySQL ${upgradeOf(server)} or newer`];
   const directory = makeTestDirectory();
   try {

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from '@jest/globals';
 import { codeOf } from '@spool/test-bed/support/manual.js';
-import type { Terminal } from './terminal.js';
+import type { Terminal } from './terminal.ts';
 
 interface Example {
   /** Code that defines what the page takes for granted. */

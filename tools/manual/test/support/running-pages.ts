@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { findFreePort } from '@spool/test-bed/replica.js';
 import { inRepository } from '@spool/test-bed/support/manual.js';
-import type { Terminal } from './terminal.js';
+import type { Terminal } from './terminal.ts';
 
 /** The text of a page of docs/running. */
 export const textOf = (page: string): string => readFileSync(inRepository(`docs/running/${page}`), 'utf8');

@@ -1,2 +1,0 @@
-/** A loopback port that is free now. Another process may take it before its use. */
-export function findFreePort(): Promise<number>;
