@@ -2,7 +2,7 @@
  * `npm run bench`: measures Spool and its peers. Prepares packages and build, starts the databases, then runs the program
  * in `bench/`.
  */
-import './system/system-check.mjs';
+import './system/system-check.cjs';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

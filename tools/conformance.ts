@@ -1,5 +1,5 @@
 /** `npm run conformance`: tests a worker against the protocol. Prepares packages and build, then runs `sdks/conformance`. */
-import './system/system-check.mjs';
+import './system/system-check.cjs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { prepareBuild } from './build/prepare.ts';

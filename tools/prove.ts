@@ -1,5 +1,5 @@
 /** `npm run prove`: tests Spool's guarantees under faults. Prepares packages and build, then runs the program in `prove/`. */
-import './system/system-check.mjs';
+import './system/system-check.cjs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { formatDocument, prepareProject } from './build/prepare.ts';

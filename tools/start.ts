@@ -1,5 +1,5 @@
 /** `npm start`: installs packages and builds where that is needed, then does what `spool server` does. */
-import './system/system-check.mjs';
+import './system/system-check.cjs';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { runServer } from './launcher/server.ts';

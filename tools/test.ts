@@ -9,7 +9,7 @@
  * `node tools/test.ts integration queues` runs one part, and in it the files whose path matches. Commas separate several
  * parts, and `--pace quick,slow` runs only the tests of these paces.
  */
-import './system/system-check.mjs';
+import './system/system-check.cjs';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { checkSources } from './checks/source-checks.ts';

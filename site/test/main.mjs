@@ -81,7 +81,7 @@ async function checkSearch() {
 }
 
 await check('has correct types', () => run('tsc', '-p', '.'));
-await check('passes the linter', () => run('oxlint', '-c', 'oxlint.json'));
+await check('passes the linter', () => run('oxlint', '-c', 'oxlint.ts'));
 await check('has keywords only for pages that exist', () =>
   assert.deepEqual(
     Object.keys(keywords).filter((file) => !existsSync(path.join(root, file))),

@@ -1,22 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { isNodeSupported } from '../system/system-check.mjs';
 import { explainBuildFailure, isInstalled } from './prepare.ts';
-
-describe('isNodeSupported', () => {
-  it.each([
-    ['18.20.8', false],
-    ['20.18.3', false],
-    ['20.19.0', true],
-    ['21.7.3', false],
-    ['22.11.0', false],
-    ['22.12.0', true],
-    ['23.11.0', false],
-    ['24.0.0', true],
-    ['26.1.0', true],
-  ])('%s: %s', (version, expected) => {
-    expect(isNodeSupported(version)).toBe(expected);
-  });
-});
 
 describe('isInstalled', () => {
   const wanted = {

@@ -1,10 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { importRulesFile, importRulesText } from './import-rules.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -101,16 +100,20 @@ let refusals: Map<string, string[]>;
 
 beforeAll(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'spool-import-rules-'));
-  const configuration: object = JSON.parse(readFileSync(path.join(root, '.oxlintrc.json'), 'utf8'));
-  const withoutTypes = JSON.stringify({ ...configuration, options: { typeAware: false } });
-  writeFileSync(path.join(folder, '.oxlintrc.json'), withoutTypes);
-  copyFileSync(path.join(root, importRulesFile), path.join(folder, importRulesFile));
+  writeFileSync(
+    path.join(folder, 'oxlint.config.mts'),
+    `import config from ${JSON.stringify(new URL('../../oxlint.config.ts', import.meta.url).href)};
+    export default { ...config, options: { typeAware: false } };`,
+  );
   for (const [file, text] of cases) {
     mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
     writeFileSync(path.join(folder, file), `${text}\n`);
   }
   const oxlint = path.join(root, 'node_modules', '.bin', 'oxlint');
-  const { stdout } = spawnSync(oxlint, ['-f', 'json', '.'], { cwd: folder, encoding: 'utf8' });
+  const { stdout } = spawnSync(oxlint, ['-c', 'oxlint.config.mts', '-f', 'json', '.'], {
+    cwd: folder,
+    encoding: 'utf8',
+  });
   const { diagnostics }: { diagnostics: Diagnostic[] } = JSON.parse(stdout);
   refusals = new Map(cases.map(([file]) => [file, []]));
   for (const { code, filename } of diagnostics) refusals.get(filename)?.push(code);
@@ -118,11 +121,7 @@ beforeAll(() => {
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-describe('The import rules of .oxlintrc.json', () => {
-  it('are those that `node tools/checks/import-rules.ts` writes', () => {
-    expect(readFileSync(path.join(root, importRulesFile), 'utf8')).toBe(importRulesText);
-  });
-
+describe('The import rules of oxlint.config.ts', () => {
   it.each(cases.filter(([, , rule]) => rule !== undefined))('refuse %s: %s', (file, _text, rule) => {
     expect(refusals.get(file)).toEqual(expect.arrayContaining([expect.stringContaining(`(${rule})`)]));
   });

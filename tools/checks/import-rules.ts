@@ -1,9 +1,6 @@
-/**
- * Says who may import what. After a change, `node tools/checks/import-rules.ts` writes the rules to the file that
- * `.oxlintrc.json` extends. Oxlint finds no configuration in JavaScript by itself, and Node 20 loads none in TypeScript.
- */
-import { readdirSync, writeFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+/** Says who may import what. `oxlint.config.ts` extends these rules. */
+import { readdirSync } from 'node:fs';
+import type { DummyRuleMap, OxlintConfig, OxlintOverride } from 'oxlint';
 
 interface Pattern {
   regex?: string;
@@ -12,7 +9,6 @@ interface Pattern {
   message: string;
 }
 
-export const importRulesFile = '.oxlintrc.imports.json';
 const root = new URL('../../', import.meta.url);
 const api = 'apps/api/src';
 const admin = 'apps/admin/src';
@@ -85,13 +81,14 @@ const patternOfLayer: Record<string, Pattern> = {
   },
 };
 
-/** An override replaces the patterns of those before it, so each has all the patterns of its files. */
-const restrict = (files: string[], ...patterns: Pattern[]) => ({
-  files,
-  rules: { 'no-restricted-imports': ['error', { patterns: [otherProjects, ...patterns] }] },
+const refuse = (...patterns: Pattern[]): DummyRuleMap => ({
+  'no-restricted-imports': ['error', { patterns: [otherProjects, ...patterns] }],
 });
 
-const exempt = (files: string[]) => ({ files, rules: { 'no-restricted-imports': 'off' } });
+/** An override replaces the patterns of those before it, so each has all the patterns of its files. */
+const restrict = (files: string[], ...patterns: Pattern[]) => ({ files, rules: refuse(...patterns) });
+
+const exempt = (files: string[]): OxlintOverride => ({ files, rules: { 'no-restricted-imports': 'off' } });
 
 const restrictLayer = (folders: string[], above: string[]) => {
   const verb =
@@ -237,14 +234,4 @@ const overrides = [
   exempt(['libs/test-bed/src/database-server.ts', 'libs/test-bed/src/machine.ts']),
 ];
 
-export const importRulesText = `// Written by \`node tools/checks/import-rules.ts\`. Change the rules there.
-{
-  "rules": ${JSON.stringify(restrict([]).rules)},
-  "overrides": [
-${overrides.map((override) => `    ${JSON.stringify(override)}`).join(',\n')}
-  ]
-}
-`;
-
-if (process.argv[1] === fileURLToPath(import.meta.url))
-  writeFileSync(new URL(importRulesFile, root), importRulesText);
+export const importRules: OxlintConfig = { rules: refuse(), overrides };

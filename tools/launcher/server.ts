@@ -1,5 +1,5 @@
 /** `spool server`: runs the service, with a private database unless the settings name another. */
-import '../system/system-check.mjs';
+import '../system/system-check.cjs';
 import { listenForStop } from '../system/processes.ts';
 import { findPortProblem, runApi, runProgram } from './api-process.ts';
 import { findFolderProblem, namesDatabase, openInstallation, type Installation } from './installation.ts';

@@ -2,7 +2,7 @@
  * `npm run package`: writes the npm tarballs to `dist/packages`, or to the folder that it is given. With `--all`, it adds
  * the other packages and the checksums.
  */
-import '../system/system-check.mjs';
+import '../system/system-check.cjs';
 import {
   cpSync,
   existsSync,

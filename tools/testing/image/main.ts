@@ -2,7 +2,7 @@
  * `npm run test:image`: builds docker/Dockerfile from the files that git does not ignore, and runs the image against a
  * database. It uses Docker where an engine answers, and else buildah. `--engine buildah` or `--engine docker` chooses.
  */
-import '../../system/system-check.mjs';
+import '../../system/system-check.cjs';
 import { chmodSync, cpSync, existsSync, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -4,7 +4,7 @@
  *
  * `--short` checks one refusal, and runs the short form of the tests on OceanBase.
  */
-import '../../system/system-check.mjs';
+import '../../system/system-check.cjs';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
