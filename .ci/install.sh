@@ -29,14 +29,6 @@ conda_install() {
   touch "$folder/complete"
 }
 
-# Sets `bin`. The newest Node gets the newest npm, as on the machine of a new user.
-install_node() {
-  conda_install "nodejs=$1"
-  [ "$1" = "$newest_node" ] && [ "$(PATH=$bin:$PATH npm --version 2>/dev/null)" != "$newest_npm" ] || return 0
-  PATH=$bin:$PATH npm install --global --prefix "${bin%/bin}" "npm@$newest_npm" >"$temporary/install.log" 2>&1 ||
-    fail "npm $newest_npm could not be installed."
-}
-
 install_databases() {
   # The tests also unpack packages, which needs current lists.
   apt_get update || true
@@ -109,12 +101,14 @@ install_curl_and_jq() {
   { command -v curl && command -v jq; } >/dev/null || apt_install curl jq || fail 'curl and jq could not be installed.'
 }
 
-# An older Go fetches the version that go.mod names. The race detector needs cgo, and so a C compiler.
+# The race detector needs cgo, and so a C compiler.
 install_go() {
   { command -v gcc && [ -e /usr/include/stdlib.h ]; } >/dev/null ||
     apt_install gcc libc6-dev || fail 'A C compiler could not be installed.'
-  [ "$(go env CGO_ENABLED 2>/dev/null)" != 1 ] || return 0
+  has_version 1.27 go version && [ "$(go env CGO_ENABLED)" = 1 ] && return 0
+  # conda-forge has no Go 1.27, so its Go fetches that one.
   conda_install go-cgo=1.26.3
+  export GOTOOLCHAIN=go1.27.5
   # Conda's Go looks for conda's compiler, which works only in an activated environment.
   export PATH=$bin:$PATH CC=gcc CGO_ENABLED=1
 }

@@ -35,7 +35,7 @@ updates:
     schedule:
       interval: monthly
     ignore:
-      # The image's Node changes together with `newest_node` of .ci/run.
+      # The image's major version of Node changes together with that of CI.
       - dependency-name: node
         update-types: ['version-update:semver-major']
   # No group, so that you can decline a Prometheus without long-term support and still take the other images.

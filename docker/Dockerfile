@@ -2,7 +2,7 @@
 # One image: REST, the console and the scheduled jobs. Build it at the root of the repository:
 #   docker build -f docker/Dockerfile -t spool .
 
-ARG BASE_IMAGE=node:26-slim
+ARG BASE_IMAGE=node:26.15.1-slim
 
 FROM ${BASE_IMAGE} AS build
 WORKDIR /spool

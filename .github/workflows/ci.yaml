@@ -22,36 +22,32 @@ jobs:
     outputs:
       steps: ${{ steps.list.outputs.steps }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - id: list
         run: echo "steps=$(.ci/run --list ${SCOPE:+"$SCOPE"} | jq -Rnc '[inputs]')" >> "$GITHUB_OUTPUT"
 
   step:
-    name: ${{ matrix.step }} (Node ${{ matrix.node }})
+    name: ${{ matrix.step }}
     needs: list
     strategy:
       fail-fast: false
       matrix:
         step: ${{ fromJSON(needs.list.outputs.steps) }}
-        node: [26]
-        # The oldest supported Node runs the quick tests too.
-        include:
-          - { step: test, node: 20 }
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     env:
       STEP: ${{ matrix.step }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           # The step `behaviour` builds the last release from the history.
           fetch-depth: ${{ matrix.step == 'behaviour' && '0' || '1' }}
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26.15.1
           cache: npm
       - uses: mamba-org/setup-micromamba@v3
         with:
@@ -75,12 +71,12 @@ jobs:
     runs-on: macos-15
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
-          node-version: 26
+          node-version: 26.15.1
           cache: npm
       - run: brew install mariadb
       - run: npm test
@@ -91,13 +87,13 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: latest
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
           python-version: 3.x
           check-latest: true
@@ -112,7 +108,7 @@ jobs:
     env:
       COMPOSE_FILE: docker/compose.yaml
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Build the image, and start it beside MySQL

@@ -14,7 +14,7 @@ const swcOptions: Options = {
   sourceMaps: true,
   module: { type: 'es6' },
   jsc: {
-    target: 'es2022',
+    target: 'esnext',
     keepClassNames: true,
     parser: { syntax: 'typescript', decorators: true },
     transform: { legacyDecorator: true, decoratorMetadata: true, useDefineForClassFields: false },

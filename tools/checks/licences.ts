@@ -1,6 +1,5 @@
 /** `npm run licences`: checks that every package in package-lock.json has an allowed licence. */
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 
 interface LockedPackage {
   license?: string;
@@ -48,7 +47,7 @@ export function refusedLicences({ packages }: Lock): string[] {
   });
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   const text = readFileSync(new URL('../../package-lock.json', import.meta.url), 'utf8');
   const refused = refusedLicences(JSON.parse(text) as Lock);
   for (const line of refused) console.error(line);

@@ -21,11 +21,10 @@ it('runs each step that .ci/run lists as a job of its own, and all steps every n
   expect(at(parsed, 'env.SCOPE')).toMatch(/'schedule'.*&& 'all'/);
 });
 
-it('runs on Node 26, and the quick tests on Node 20 too', () => {
-  expect(at(parse(workflow), 'jobs.step.strategy.matrix')).toMatchObject({
-    node: [26],
-    include: [{ step: 'test', node: 20 }],
-  });
+it('runs the checks and a release on the Node of the image', () => {
+  const [, ofImage] = /BASE_IMAGE=node:([\d.]+)/.exec(read('docker/Dockerfile'));
+  const pinned = (workflow + read('.github/workflows/release.yaml')).match(/(?<=node-version: )[\d.]+/g);
+  expect(new Set(pinned)).toEqual(new Set([ofImage]));
 });
 
 it('runs the quick tests on macOS every night, outside the required check', () => {

@@ -1,5 +1,5 @@
 /** The page docs/reference/commands.md, from the help of each command. */
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
@@ -21,25 +21,21 @@ interface Command {
 /** Loads the sources once. To start the built program for each command would take a minute. */
 async function loadProgram() {
   const source = new URL('../../apps/cli/src/program.ts', import.meta.url);
-  const folder = await mkdtemp(path.join(tmpdir(), 'spool-commands-'));
-  try {
-    await build({
-      input: fileURLToPath(source),
-      platform: 'node',
-      external: ['pg', 'mysql2/promise', 'prom-client'],
-      resolve: {
-        conditionNames: ['@spool/source', 'node', 'default'],
-        // A bundler cannot follow the calls of `require` in its main file.
-        alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
-      },
-      // The program finds its package.json from here.
-      transform: { define: { 'import.meta.url': JSON.stringify(source.href) } },
-      output: { dir: folder, entryFileNames: '[name].mjs', chunkFileNames: '[name]-[hash].mjs' },
-    });
-    return (await import(pathToFileURL(path.join(folder, 'program.mjs')).href)) as Program;
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
+  await using folder = await mkdtempDisposable(path.join(tmpdir(), 'spool-commands-'));
+  await build({
+    input: fileURLToPath(source),
+    platform: 'node',
+    external: ['pg', 'mysql2/promise', 'prom-client'],
+    resolve: {
+      conditionNames: ['@spool/source', 'node', 'default'],
+      // A bundler cannot follow the calls of `require` in its main file.
+      alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
+    },
+    // The program finds its package.json from here.
+    transform: { define: { 'import.meta.url': JSON.stringify(source.href) } },
+    output: { dir: folder.path, entryFileNames: '[name].mjs', chunkFileNames: '[name]-[hash].mjs' },
+  });
+  return (await import(pathToFileURL(path.join(folder.path, 'program.mjs')).href)) as Program;
 }
 
 const { runProgram } = await loadProgram();

@@ -49,6 +49,7 @@ export const expectToWork = async (folder: string): Promise<void> => {
   writeFileSync(path.join(folder, 'worker.js'), worker);
   const first = await start(folder);
   expect(first.output).toContain(`Spool is ready at ${url}`);
+  expect(first.output).not.toMatch(/^\(node:\d+\)/m);
   for (const page of ['/docs', '/docs/start.js', '/docs/swagger-ui-bundle.js', '/openapi.json'])
     expect([page, (await fetch(url + page)).status]).toEqual([page, 200]);
   await spool('queues', 'create', 'orders');

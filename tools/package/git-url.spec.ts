@@ -1,15 +1,25 @@
-/** `.ci/run` runs this file on the newest Node too, where it uses the newest npm. */
 import { cpSync, existsSync } from 'node:fs';
 import path from 'node:path';
-import { afterEach, expect, it, jest } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, expect, it, jest } from '@jest/globals';
 import { expectToWork } from './expect-to-work.ts';
 import { stopAll } from './installed-server.ts';
-import { installAsInManual, npmVersion, setUpPinnedNpm } from './pinned-npm.ts';
-import { makeProject, root, run } from './support.ts';
+import { installAsInManual, makeProject, root, run, userEnvironment } from './support.ts';
 
 jest.setTimeout(900_000);
 
-setUpPinnedNpm();
+/** The newest npm is stricter with git URLs than the one that comes with Node. */
+const npmVersion = '12.2.3';
+const searchPath = userEnvironment['PATH'];
+
+beforeAll(async () => {
+  const folder = makeProject();
+  await run(folder, 'npm', 'install', '--prefer-offline', '--ignore-scripts', `npm@${npmVersion}`);
+  userEnvironment['PATH'] = [path.join(folder, 'node_modules/.bin'), searchPath].join(path.delimiter);
+  expect((await run(folder, 'npm', '--version')).trim()).toBe(npmVersion);
+});
+afterAll(() => {
+  userEnvironment['PATH'] = searchPath;
+});
 afterEach(stopAll);
 
 /** The working tree as a repository, so that the test also sees what is not committed. */

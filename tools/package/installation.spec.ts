@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { findFreePort } from '@spool/test-bed/replica.js';
 import { expectToWork } from './expect-to-work.ts';
 import { endStarter, start, stopAll } from './installed-server.ts';
-import { expectLicenceAndLinks, makeProject, packAll, run } from './support.ts';
+import { expectLicenceAndLinks, installAsInManual, makeProject, packAll, run } from './support.ts';
 
 jest.setTimeout(900_000);
 
@@ -13,7 +13,7 @@ afterEach(stopAll);
 describe('The package spool', () => {
   it('installs from its tarball, without tests, and keeps a thread over a death, a restart and a stop', async () => {
     const folder = makeProject();
-    await run(folder, 'npm', 'install', '--prefer-offline', (await packAll())('spool'));
+    await installAsInManual(folder, /\S+\/spool-[\d.]+\.tgz/, (await packAll())('spool'));
     const installed = path.join(folder, 'node_modules', 'spool');
     const files = readdirSync(installed, { recursive: true, encoding: 'utf8' });
     expect(files.filter((file) => /\.spec\.|(^|\/)(test|prove|bench)\//.test(file))).toEqual([]);
@@ -29,7 +29,7 @@ describe('The package spool', () => {
   // Plug'n'Play refuses every package that is not declared, and pnpm hides most.
   it.each([
     ['@yarnpkg/cli-dist@4.19.0', 'yarn', '.pnp.cjs'],
-    ['pnpm@10.34.10', 'pnpm', 'node_modules/.pnpm'],
+    ['pnpm@12.32.0', 'pnpm', 'node_modules/.pnpm'],
   ])('serves and works under %s, and stops when that is killed', async (release, name, layout) => {
     const [tools, folder] = [makeProject(), makeProject()];
     await run(tools, 'npm', 'install', '--prefer-offline', '--ignore-scripts', release);

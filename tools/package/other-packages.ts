@@ -1,7 +1,7 @@
 /** Builds what `npm run package -- --all` adds to the npm tarballs. Each build starts from a clean copy of its source. */
 import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { hash } from 'node:crypto';
+import { cpSync, mkdtempDisposableSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { importFromService } from '../build/built-service.ts';
@@ -34,15 +34,11 @@ export function requireTools() {
 
 /** Runs `work` in a temporary copy of a folder, without the leftovers of earlier builds. */
 async function inCopyOf(source: string, work: (copy: string) => Promise<void>) {
-  const copy = mkdtempSync(path.join(tmpdir(), 'spool-source-'));
-  try {
-    const filter = (file: string) =>
-      !/^(\..+|target|dist|__pycache__)$/.test(path.basename(path.relative(source, file)));
-    cpSync(source, copy, { recursive: true, filter });
-    await work(copy);
-  } finally {
-    rmSync(copy, { recursive: true, force: true });
-  }
+  using copy = mkdtempDisposableSync(path.join(tmpdir(), 'spool-source-'));
+  const filter = (file: string) =>
+    !/^(\..+|target|dist|__pycache__)$/.test(path.basename(path.relative(source, file)));
+  cpSync(source, copy.path, { recursive: true, filter });
+  await work(copy.path);
 }
 
 const buildWheel = ({ root, destination, signal }: Build) =>
@@ -84,10 +80,7 @@ function writeChecksums(folder: string) {
   const names = readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
     entry.isFile() ? entry.name : [],
   );
-  const lineOf = (name: string) =>
-    `${createHash('sha256')
-      .update(readFileSync(path.join(folder, name)))
-      .digest('hex')}  ${name}\n`;
+  const lineOf = (name: string) => `${hash('sha256', readFileSync(path.join(folder, name)))}  ${name}\n`;
   writeFileSync(path.join(folder, 'SHA256SUMS'), names.sort().map(lineOf).join(''));
 }
 

@@ -7,11 +7,10 @@ import {
   cpSync,
   existsSync,
   mkdirSync,
-  mkdtempSync,
+  mkdtempDisposableSync,
   readFileSync,
   readdirSync,
   realpathSync,
-  rmSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -67,21 +66,18 @@ function replaceOutsideLinks(folder: string, project: string) {
 
 async function pack(project: string, { destination, signal }: { destination: string; signal: AbortSignal }) {
   let manifest = readManifest(project);
-  const folder = mkdtempSync(path.join(tmpdir(), 'spool-package-'));
-  try {
-    for (const name of [...manifest.files, 'README.md'])
-      cpSync(path.join(root, project, name), path.join(folder, name), { recursive: true });
-    cpSync(path.join(root, 'LICENSE'), path.join(folder, 'LICENSE'));
-    replaceOutsideLinks(folder, project);
-    if (project === 'libs/nestjs') {
-      await embedClient(folder, path.join(root, 'libs/client'));
-      manifest = withEmbeddedClient(manifest, readManifest('libs/client'));
-    }
-    writeFileSync(path.join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
-    await runQuietly('npm', ['pack', '--pack-destination', destination], { cwd: folder, signal });
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
+  using temporary = mkdtempDisposableSync(path.join(tmpdir(), 'spool-package-'));
+  const folder = temporary.path;
+  for (const name of [...manifest.files, 'README.md'])
+    cpSync(path.join(root, project, name), path.join(folder, name), { recursive: true });
+  cpSync(path.join(root, 'LICENSE'), path.join(folder, 'LICENSE'));
+  replaceOutsideLinks(folder, project);
+  if (project === 'libs/nestjs') {
+    await embedClient(folder, path.join(root, 'libs/client'));
+    manifest = withEmbeddedClient(manifest, readManifest('libs/client'));
   }
+  writeFileSync(path.join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
+  await runQuietly('npm', ['pack', '--pack-destination', destination], { cwd: folder, signal });
 }
 
 /** Builds in an empty folder, so that the checksums cover no older or foreign file of the destination. */
@@ -94,16 +90,13 @@ async function packInto({
   signal: AbortSignal;
   hasAll: boolean;
 }) {
-  const folder = mkdtempSync(path.join(tmpdir(), 'spool-packages-'));
-  try {
-    const build = { root, version: readManifest('.').version, destination: folder, signal };
-    await Promise.all(projects.map((project) => pack(project, build)));
-    if (hasAll) await addOtherPackages(build);
-    // Node does not copy a folder onto a symbolic link.
-    cpSync(folder, realpathSync(destination), { recursive: true });
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using temporary = mkdtempDisposableSync(path.join(tmpdir(), 'spool-packages-'));
+  const folder = temporary.path;
+  const build = { root, version: readManifest('.').version, destination: folder, signal };
+  await Promise.all(projects.map((project) => pack(project, build)));
+  if (hasAll) await addOtherPackages(build);
+  // Node does not copy a folder onto a symbolic link.
+  cpSync(folder, realpathSync(destination), { recursive: true });
 }
 
 try {

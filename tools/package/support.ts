@@ -6,6 +6,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect } from '@jest/globals';
+import { codeOf } from '@spool/test-bed/support/manual.js';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -35,6 +36,16 @@ export const makeProject = (): string => {
   mkdirSync(folder);
   writeFileSync(path.join(folder, 'package.json'), '{ "private": true, "type": "module" }\n');
   return folder;
+};
+
+/** Runs the command of the manual that installs `example`, with `source` in its place. */
+export const installAsInManual = async (folder: string, example: RegExp, source: string): Promise<void> => {
+  const [command, ...others] = codeOf('docs/install.md', 'sh')
+    .split('\n')
+    .filter((line) => example.test(line));
+  if (command === undefined || others.length > 0)
+    throw new Error(`docs/install.md has not exactly one command with ${String(example)}.`);
+  await run(folder, 'sh', '-c', `${command.replace(example, () => '"$1"')} --prefer-offline`, 'sh', source);
 };
 
 /** Packs all packages. The result finds a tarball by its name without the version, such as `spool-client`. */

@@ -7,12 +7,9 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 
 const hasProcessFiles = existsSync('/proc/self/stat');
 
-/**
- * The code of a system error, such as `EEXIST`. Under Jest a system error comes from another realm and is no instance
- * of `Error`, so the class is not checked.
- */
+/** The code of a system error, such as `EEXIST`. */
 export const errorCode = (error: unknown): unknown =>
-  typeof error === 'object' && error !== null && 'code' in error ? error.code : undefined;
+  Error.isError(error) && 'code' in error ? error.code : undefined;
 
 /** @returns empty when the file cannot be read */
 export function readText(file: string): string {

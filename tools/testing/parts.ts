@@ -1,10 +1,7 @@
 import { fileURLToPath } from 'node:url';
 
 /** Jest puts `<rootDir>` into a regular expression as it is, and a folder may be named `c++` or `spool (1)`. */
-const rootPattern = fileURLToPath(new URL('../..', import.meta.url)).replaceAll(
-  /[$()*+.?[\\\]^{|}]/g,
-  '\\$&',
-);
+const rootPattern = RegExp.escape(fileURLToPath(new URL('../..', import.meta.url)));
 
 /** The folders in which Jest looks for neither tests nor packages, as a regular expression. */
 export const generatedFolders = `^${rootPattern}(.*/dist|dist|\\.nx|\\.data)/`;

@@ -158,7 +158,6 @@ export async function runJest(
   rmSync(report, { force: true });
   const command = [
     ...heapOptions,
-    '--disable-warning=ExperimentalWarning',
     path.join(root, 'node_modules', 'jest', 'bin', 'jest.js'),
     '--selectProjects',
     ...projects,

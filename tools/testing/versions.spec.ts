@@ -28,11 +28,11 @@ const mariadbOfDebian = { bookworm: '10.11', trixie: '11.8' };
 const [, minimalDebian] = /debootstrap --variant=minbase (\w+)/.exec(read('.ci/minimal-debian/run'));
 
 const pins = {
-  Node: series(pinned('.ci/run', /^(?:\w+_node|supported_nodes)=(.*)/gm)),
-  npm: series([
-    ...pinned('.ci/run', /^newest_npm=(.*)/gm),
-    ...pinned('tools/package/pinned-npm.ts', /estNpm = (.*)/g),
+  Node: series([
+    ...pinned('.ci/run', /^node=(.*)/gm),
+    ...pinned('.github/workflows/ci.yaml', /node-version: (.*)/g),
   ]),
+  npm: series(pinned('tools/package/git-url.spec.ts', /npmVersion = (.*)/g)),
   Bun: series(pinned('.ci/run', /^bun=(.*)/gm)),
   Deno: series(pinned('.ci/run', /^deno=(.*)/gm)),
   NestJS: series(pinned('apps/api/package.json', /"@nestjs\/core": (.*)/g)),
@@ -68,7 +68,7 @@ describe('The table of supported versions', () => {
     ['Java', pinned('sdks/java/pom.xml', /<maven\.compiler\.release>(\d+)/g)],
   ])('promises the oldest %s that the package allows, which CI runs', (program, [oldest]) => {
     expect(/^[\d.]+/.exec(rows.get(program).supported)[0]).toBe(oldest);
-    expect(pins[program]).toContain(oldest);
+    expect(series(pins[program], oldest.split('.').length)).toContain(oldest);
   });
 
   it('names the versions of MySQL that only the manual step runs', () => {

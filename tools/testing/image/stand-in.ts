@@ -1,4 +1,4 @@
-/** The files of a stand-in for `node:26-slim`, which needs no registry of images: a minimal Debian, and Node. */
+/** The files of a stand-in for the base image, which needs no registry of images: a minimal Debian, and Node. */
 import { existsSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';

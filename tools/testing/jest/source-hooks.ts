@@ -8,7 +8,7 @@ export const swcOptions: Options = {
   jsc: {
     parser: { syntax: 'typescript', decorators: true },
     transform: { legacyDecorator: true, decoratorMetadata: true, useDefineForClassFields: false },
-    target: 'es2022',
+    target: 'esnext',
   },
   module: { type: 'es6' },
 };

@@ -13,7 +13,7 @@ const folder = setUpFolder();
 const programOf = (variable: string): string => {
   const program = process.env[variable];
   if (!program)
-    throw new Error(`${variable} names no program. \`.ci/run nodes\` installs it and sets the variable.`);
+    throw new Error(`${variable} names no program. \`.ci/run runtimes\` installs it and sets the variable.`);
   return program;
 };
 
