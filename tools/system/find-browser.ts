@@ -20,7 +20,8 @@ const macBrowsers = ['/', homedir()].flatMap((base) =>
     path.join(base, `Applications/${name}.app/Contents/MacOS/${name}`),
   ),
 );
-const browserPackages = ['chromium-headless-shell', 'fonts-dejavu-core'];
+/** The browser looks for the data of `chromium-common` beside itself, even if that package is installed. */
+const browserPackages = ['chromium-headless-shell', 'chromium-common', 'fonts-dejavu-core'];
 const downloadTimeoutMs = 240_000;
 const versionTimeoutMs = 30_000;
 
@@ -50,10 +51,13 @@ async function findPlaywrightBrowser() {
   return [chromium.executablePath()].find(isWorkingBrowser);
 }
 
-/** Without a font, the browser draws no text, and every text is zero pixels wide. */
+/**
+ * Without a font, the browser draws no text, and every text is zero pixels wide. Fontconfig ignores the prefix
+ * `relative` on a cache, and would write that cache into the working directory.
+ */
 const fontSettings = `<fontconfig>
   <dir prefix="relative">usr/share/fonts</dir>
-  <cachedir prefix="relative">font-cache</cachedir>
+  <cachedir prefix="xdg">fontconfig</cachedir>
   <alias><family>sans-serif</family><prefer><family>DejaVu Sans</family></prefer></alias>
   <alias><family>serif</family><prefer><family>DejaVu Serif</family></prefer></alias>
   <alias><family>monospace</family><prefer><family>DejaVu Sans Mono</family></prefer></alias>
@@ -66,7 +70,7 @@ root=$(dirname "$0")
 for folder in "$root"/lib/*-linux-gnu "$root"/usr/lib/*-linux-gnu "$root"/usr/lib/*-linux-gnu/pulseaudio; do
   LD_LIBRARY_PATH=$folder\${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}
 done
-export LD_LIBRARY_PATH FONTCONFIG_FILE="$root/fonts.conf"
+export LD_LIBRARY_PATH FONTCONFIG_FILE="$root/fonts.conf" XDG_CACHE_HOME="$root/cache"
 exec "$root/usr/lib/chromium/chromium-headless-shell" "$@"
 `;
 
