@@ -15,7 +15,6 @@ beforeAll(async () => {
   const folder = makeProject();
   await run(folder, 'npm', 'install', '--prefer-offline', '--ignore-scripts', `npm@${npmVersion}`);
   userEnvironment['PATH'] = [path.join(folder, 'node_modules/.bin'), searchPath].join(path.delimiter);
-  expect((await run(folder, 'npm', '--version')).trim()).toBe(npmVersion);
 });
 afterAll(() => {
   userEnvironment['PATH'] = searchPath;
@@ -48,6 +47,7 @@ const commitWorkingTree = async (): Promise<string> => {
 
 it(`The package spool installs from a git URL with npm ${npmVersion}, and keeps a thread`, async () => {
   const folder = makeProject();
+  expect((await run(folder, 'npm', '--version')).trim()).toBe(npmVersion);
   await installAsInManual(folder, /git\+file:\S+/, `git+file://${await commitWorkingTree()}`);
   expect(existsSync(path.join(folder, 'node_modules/spool/dist/spool/package.json'))).toBe(true);
   await expectToWork(folder);
