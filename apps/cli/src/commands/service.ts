@@ -128,6 +128,10 @@ export const addService = (program: Program): void => {
     .action(async ({ outage }: { readonly outage?: true }) => {
       const { url, apiKey } = await readSettings(options(), terminal);
       const file = `tools/demo/dist/${outage === true ? 'outage' : 'main'}.js`;
-      await run(terminal, [serviceFile(file)], { ...terminal.environment, SPOOL_URL: url, SPOOL_API_KEY: apiKey });
+      await run(terminal, [serviceFile(file)], {
+        ...terminal.environment,
+        SPOOL_URL: url,
+        SPOOL_API_KEY: apiKey,
+      });
     });
 };
