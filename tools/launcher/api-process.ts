@@ -3,13 +3,15 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { constants } from 'node:os';
+import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** Added to the API's own limit for stopping. */
 const stopMarginMs = 15_000;
 const defaultShutdownTimeoutMs = 15_000;
 const interrupted = 130;
-const endWithParent = import.meta.resolve('@spool/launcher/end-with-parent');
+/** TypeScript in a clone, and JavaScript in the package. */
+const endWithParent = new URL(`end-with-parent${path.extname(import.meta.url)}`, import.meta.url).href;
 
 const fileOf = (name: string) => fileURLToPath(new URL(`../../apps/api/dist/${name}.js`, import.meta.url));
 

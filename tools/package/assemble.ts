@@ -17,14 +17,14 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const target = path.join(root, 'dist', 'spool');
 const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as { version: string };
 
-/** Gives each module of a folder the `import.meta.url` that it would have without bundling. */
+/** Gives each module of a folder the `import.meta.url` that it would have if it were compiled without bundling. */
 const keepLocations = (folder: string): Plugin => ({
   name: 'keep-locations',
   transform: {
     filter: { code: 'import.meta.url' },
     handler(code, file) {
       if (!file.startsWith(folder + path.sep)) return null;
-      const location = JSON.stringify(`./${path.relative(folder, file)}`);
+      const location = JSON.stringify(`./${path.relative(folder, file).replace(/\.ts$/, '.js')}`);
       return code.replaceAll('import.meta.url', `new URL(${location}, import.meta.url).href`);
     },
   },
@@ -58,11 +58,11 @@ const copy = (from: string, to: string = from) =>
   cpSync(path.resolve(root, from), path.join(target, to), { recursive: true });
 
 /** The programs read their version from such a file. */
-function writeManifest(folder: string, fields = {}) {
+function writeManifest(folder: string) {
   mkdirSync(path.join(target, folder), { recursive: true });
   writeFileSync(
     path.join(target, folder, 'package.json'),
-    `${JSON.stringify({ version, type: 'module', ...fields })}\n`,
+    `${JSON.stringify({ version, type: 'module' })}\n`,
   );
 }
 
@@ -95,8 +95,6 @@ function writeBillOfMaterials(copied: string) {
   for (const file of records) rmSync(file);
 }
 
-const launcherPrograms = ['server', 'maintain', 'end-with-parent'];
-
 rmSync(target, { recursive: true, force: true });
 await Promise.all([
   bundle('apps/api/dist', [
@@ -108,20 +106,12 @@ await Promise.all([
     'reset-admin.js',
     'restore.js',
   ]),
-  bundle(
-    'tools/launcher',
-    launcherPrograms.map((name) => `${name}.ts`),
-  ),
+  bundle('tools/launcher', ['server.ts', 'maintain.ts', 'end-with-parent.ts']),
   bundle('tools/demo/dist', ['main.js', 'outage.js']),
 ]);
 for (const folder of ['apps/admin/dist', 'apps/cli/dist', 'libs/client/dist', 'apps/api/dist/http/docs-page'])
   copy(folder);
 copy('apps/cli/bin');
 for (const folder of ['.', 'apps/api', 'apps/cli']) writeManifest(folder);
-// Node strips no types below node_modules, so the launcher's names lead to its compiled files.
-writeManifest('tools/launcher', {
-  name: '@spool/launcher',
-  exports: Object.fromEntries(launcherPrograms.map((name) => [`./${name}`, `./${name}.js`])),
-});
 const swaggerUi = copySwaggerUi();
 writeBillOfMaterials(swaggerUi);

@@ -1,8 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { fileURLToPath } from 'node:url';
 import { subcommand } from '../arguments.js';
 import { environmentOf, type GlobalOptions, packageRoot, type Program, readSettings } from '../context.js';
 import { exitCodes, ReportedError, usageError } from '../errors.js';
@@ -22,8 +21,10 @@ const serviceFile = (file: string): URL => {
 };
 
 /** A program of the launcher, which is TypeScript in a clone and compiled in the package. */
-const launcherFile = (name: string): URL =>
-  pathToFileURL(createRequire(serviceFile('tools/launcher/package.json')).resolve(`@spool/launcher/${name}`));
+const launcherFile = (name: string): URL => {
+  const compiled = serviceFile(`tools/launcher/${name}.js`);
+  return existsSync(compiled) ? compiled : serviceFile(`tools/launcher/${name}.ts`);
+};
 
 /** Runs a program on this terminal, and ends with its exit code. */
 const run = async (
