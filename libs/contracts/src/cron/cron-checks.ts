@@ -1,10 +1,10 @@
 /** Finds cron expressions that mean something else than their author is likely to expect. */
 import { isSingleDate, parseExpression } from './cron.js';
+import { weekdays } from './croner-text.js';
 
 const form =
   'five fields (minute, hour, day of the month, month, day of the week), six with seconds in front, or a name such as @daily';
 
-const weekdays = ['SUN', 'MON', 'TUE', 'WED', 'THU', 'FRI', 'SAT'];
 /** The last value of each field, from the seconds on. */
 const lastValues = [59, 59, 23, 31, 12, 6];
 
@@ -45,6 +45,8 @@ const findSyntaxIssue = (text: string): string | null => {
     const what = isOfCount ? '' : `: ${reason.replace(/\.$/, '')}`;
     return `This is not a valid cron expression${what}. An expression has ${form}.`;
   }
+  if (/(?:^|[\s+])\*,|,\*(?:[\s,]|$)/.test(text))
+    return '"*" cannot be part of a list, because it already means every value. Write "*" alone, or only the values.';
   if (!hasMisplacedQuestionMark(text)) return null;
   return `"?" is allowed only on its own, in one of the two day fields: write "*" for every value. An expression has ${form}.`;
 };

@@ -1,11 +1,10 @@
 /**
  * The times of cron expressions. croner matches an expression against the calendar. The changes of a zone's clock are
  * applied here, because croner treats them by the spelling of an expression, and loses a time in a gap at midnight.
- *
- * croner stays at 11.0, because 11.2 gives other times for stored expressions with `*` in a list of days.
  */
 import { Cron, CronPattern } from 'croner';
 import type { CronSpec } from '../schedule.js';
+import { cronerDate, cronerExpression } from './croner-text.js';
 import { clockOf, findClockChange, type ZoneClock } from './zone-clock.js';
 
 /** The first time later than another, both in milliseconds since 1970; null after the last. */
@@ -22,9 +21,6 @@ export interface Expression {
 const dayMs = 86_400_000;
 const mode = '5-or-6-parts';
 const maxPacedGapMinutes = 20;
-
-/** croner reads the `SUN` that ends a range as 7, which would make `SUN-SUN` the whole week. */
-const withSingleSunday = (text: string): string => text.replaceAll(/\b(?:sun|0+)-sun\b/gi, '0-0');
 
 /** Only the set of times counts, so that `0-23` and `*` give the same runs. */
 const isPaced = ({ hour, minute }: CronPattern): boolean => {
@@ -44,7 +40,7 @@ const cached = new Map<string, Expression>();
 export const parseExpression = (text: string): Expression => {
   const known = cached.get(text);
   if (known !== undefined) return known;
-  const source = withSingleSunday(text);
+  const source = cronerExpression(text);
   const pattern = new CronPattern(source, undefined, { mode });
   const cron = new Cron(source, { utcOffset: 0, mode, paused: true });
   const expression: Expression = {
@@ -88,7 +84,7 @@ export const isSingleDate = (text: string): boolean => text.indexOf(':') > 0;
 /** The times of an expression in its zone (R16). */
 export const cronTimesOf = ({ cron, timeZone }: CronSpec): NextTime => {
   if (isSingleDate(cron)) {
-    const once = new Cron(cron, { timezone: timeZone, paused: true });
+    const once = new Cron(cronerDate(cron), { timezone: timeZone, paused: true });
     return (afterMs) => once.nextRun(new Date(afterMs))?.getTime() ?? null;
   }
   const expression = parseExpression(cron);

@@ -12,7 +12,7 @@ const parseOffset = (text: string): number => {
 /** By names in lower case, of which there are about 600. */
 const clocks = new Map<string, ZoneClock>([['utc', () => 0]]);
 
-/** Throws a `RangeError` for an unknown zone. */
+/** Throws a `RangeError` for an unknown zone. Temporal would refuse the zones of some stored schedules, such as `BST`. */
 export const clockOf = (timeZone: string): ZoneClock => {
   const key = timeZone.toLowerCase();
   const known = clocks.get(key);
