@@ -1,6 +1,7 @@
 import { connect, type Socket } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
-import driver, { type ConnectionOptions, type SslOptions } from 'mysql2';
+import amazonRds from 'aws-ssl-profiles';
+import type { ConnectionOptions, SslOptions } from 'mysql2';
 import type { CredentialFiles } from '../config/credential-files.js';
 import { type DatabaseTls, databaseTlsOf, protectsPassword } from '../config/database-tls.js';
 import { parseDatabaseUrl } from '../config/database-url.js';
@@ -22,16 +23,8 @@ export interface DatabaseServer {
 export const tlsOf = ({ url, tls }: DatabaseServer): DatabaseTls =>
   tls ?? databaseTlsOf(parseDatabaseUrl(url));
 
-/** The CA certificates of Amazon RDS, which the driver ships. The driver's types do not declare its SSL profiles. */
-const amazonRdsAuthorities = (): string[] => {
-  const profiles = Reflect.get(driver, 'ConnectionConfig') as {
-    getSSLProfile(name: string): { ca: string[] };
-  };
-  return profiles.getSSLProfile('Amazon RDS').ca;
-};
-
 const sslOptionsOf = ({ mode, trustsAmazonRds = false, ca, ...rest }: DatabaseTls): SslOptions => {
-  const given = { ...rest, ca: ca ?? (trustsAmazonRds ? amazonRdsAuthorities() : undefined) };
+  const given = { ...rest, ca: ca ?? (trustsAmazonRds ? amazonRds.ca : undefined) };
   return {
     minVersion: 'TLSv1.2',
     ...Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)),

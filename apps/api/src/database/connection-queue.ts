@@ -1,7 +1,7 @@
-import type { EventEmitter } from 'node:events';
 import type { PoolConnection } from 'mysql2';
 import type { DataSource } from 'typeorm';
 import { times } from '../shared/timers.js';
+import type { DriverPool } from './data-source.js';
 import { DatabaseUnavailable, hourlyLimitOf, isConnectionLimit } from './database-error.js';
 import { limitTrialMs } from './limit-backoff.js';
 
@@ -10,14 +10,6 @@ const borrowTimeoutMs = 10_000;
 
 /** How many connections a pool may open at once. A server at its limit would refuse them all. */
 const maxAttempts = 16;
-
-/** The pool of mysql2. Only its private fields tell whether a request would open a new connection. */
-interface DriverPool extends EventEmitter {
-  readonly config: { readonly connectionLimit: number };
-  readonly _allConnections: { readonly length: number };
-  readonly _freeConnections: { readonly length: number };
-  readonly _closed: boolean;
-}
 
 interface Caller {
   readonly resolve: (connection: PoolConnection) => void;
@@ -92,17 +84,15 @@ export class ConnectionQueue {
 
   /** Whether the driver responds without the server: with a free connection, or with the error of a closed pool. */
   private get needsNoAttempt(): boolean {
-    const { pool } = this;
-    return pool === undefined || pool._closed || pool._freeConnections.length > 0;
+    return this.pool?.connections.hasFree ?? true;
   }
 
-  /** The open connections, and those that are being opened. */
-  private get connections(): number {
-    return this.pool?._allConnections.length ?? 0;
+  private get openConnections(): number {
+    return this.pool?.connections.count ?? 0;
   }
 
   private get hasRoom(): boolean {
-    return this.connections < (this.pool?.config.connectionLimit ?? 0);
+    return this.openConnections + this.attempts.size < (this.dataSource.options.poolSize ?? 1);
   }
 
   private obtain(): Promise<PoolConnection> {
@@ -138,7 +128,7 @@ export class ConnectionQueue {
     this.serve();
     // If the other attempts get no connection either, none can become free, and the refusal answers every caller.
     await Promise.all(this.attempts);
-    if (this.connections > this.attempts.size) return;
+    if (this.openConnections > 0) return;
     for (const other of this.callers) if (!other.isServed) this.fail(other, this.lastRefusal);
   }
 

@@ -1,5 +1,4 @@
 import type { Socket } from 'node:net';
-import { isNativeError } from 'node:util/types';
 import { whenServerOffersNoTls } from '@spool/contracts/database-url';
 import { type Connection, type ConnectionOptions, createConnection } from 'mysql2/promise';
 import { DataSource, type DataSourceOptions, getMetadataArgsStorage } from 'typeorm';
@@ -24,6 +23,7 @@ import {
 } from './server/settings.js';
 import type { Migration } from './migrations/index.js';
 import type { Sql } from './pipelined-session.js';
+import { PoolConnections } from './pool-connections.js';
 import { statementText } from './statement-text.js';
 import driver, { type Connection as DriverConnection, type Pool, type PoolOptions } from 'mysql2';
 
@@ -50,7 +50,7 @@ export const databaseServerOf = (config: Config): DatabaseServer => ({
 export const serverOf = ({ options }: DataSource): DatabaseServer => (options as SpoolOptions).server;
 
 const offersNoTls = (error: unknown): boolean =>
-  isNativeError(error) && Reflect.get(error, 'code') === 'HANDSHAKE_NO_SSL_SUPPORT';
+  Error.isError(error) && Reflect.get(error, 'code') === 'HANDSHAKE_NO_SSL_SUPPORT';
 
 /** The advice for a connection that fails because of TLS; null for any other error. */
 const tlsAdviceOn = (error: Error): string | null => {
@@ -66,7 +66,7 @@ const tlsAdviceOn = (error: Error): string | null => {
 
 /** A ConfigError that says how to fix the TLS settings; null for any other error. */
 export const tlsErrorOf = (error: unknown): ConfigError | null => {
-  if (!isNativeError(error)) return null;
+  if (!Error.isError(error)) return null;
   const advice = tlsAdviceOn(error);
   if (advice === null) return null;
   return new ConfigError(
@@ -76,7 +76,7 @@ export const tlsErrorOf = (error: unknown): ConfigError | null => {
 };
 
 const cleartextErrorOf = (error: unknown): ConfigError | null =>
-  isNativeError(error) && Reflect.get(error, 'code') === 'MYSQL_CLEAR_PASSWORD_NOT_ENABLED'
+  Error.isError(error) && Reflect.get(error, 'code') === 'MYSQL_CLEAR_PASSWORD_NOT_ENABLED'
     ? new ConfigError(
         'The database of DATABASE_URL asks for the password in clear text, as sign-in by token does. If you expect that, set SPOOL_DATABASE_CLEARTEXT_PLUGIN=on, and use SPOOL_DATABASE_TLS=verify-identity or a Unix socket.',
         { cause: error },
@@ -89,8 +89,15 @@ const cleartextErrorOf = (error: unknown): ConfigError | null =>
  */
 const ignoreError = (): void => undefined;
 
-const createPool = (options: PoolOptions): Pool =>
-  driver.createPool(options).on('connection', (connection) => connection.on('error', ignoreError));
+/** A pool of mysql2 that knows its connections. */
+export type DriverPool = Pool & { readonly connections: PoolConnections };
+
+const createPool = (options: PoolOptions): DriverPool => {
+  const pool = driver
+    .createPool(options)
+    .on('connection', (connection) => connection.on('error', ignoreError));
+  return Object.assign(pool, { connections: new PoolConnections(pool) });
+};
 
 const connect = async (server: DatabaseServer, connectTimeout: number): Promise<Connection> => {
   try {
