@@ -40,8 +40,8 @@ const copies = [
    SELECT UNHEX(LPAD(HEX(t.id), 16, '0')), NOW() - INTERVAL 1 HOUR, 1 FROM tasks t`,
   `INSERT INTO error_group_threads (error_group, thread_key, dead)
    SELECT UNHEX(LPAD(HEX(t.id), 16, '0')), t.thread_key, 1 FROM tasks t WHERE t.thread_key IS NOT NULL`,
-  `INSERT INTO error_group_changes (task_id, died_at, step, times, queue_id, message)
-   SELECT t.id + 1000000, NOW(3), 1, 1, t.queue_id, 'Refused' FROM tasks t`,
+  `INSERT INTO error_group_changes (task_id, died_at, step, times, queue_id)
+   SELECT t.id + 1000000, NOW(3), 1, 1, t.queue_id FROM tasks t`,
   `INSERT INTO statistics (queue_id, width_s, bucket_at, enqueued, completed, failed, died, depth, in_progress, dead,
      ${['wait', 'run'].flatMap((kind) => buckets.map((bucket) => `${kind}_${bucket}`)).join(', ')})
    SELECT t.queue_id, 10, NOW() - INTERVAL 10 * t.id SECOND, 1, 1, 1, 1, 1, 1, 1, ${buckets.map(() => '1, 1').join(', ')}

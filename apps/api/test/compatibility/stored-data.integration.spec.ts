@@ -134,11 +134,14 @@ describe.each(readReleases())('the data of the release $name', ({ name, dump, st
     await startAt(stored.nowMs);
     const tables = await database.readTables();
     expect(tables['migrations']).toHaveLength(migrations.length);
-    // RaiseFloor sets the floor, and drops a column that held no data of users.
+    // Migrations raise the floor, and drop columns that nothing reads.
     const expected = {
       ...recorded,
-      schema_floor: [{ id: 1, floor: '1764801000000' }],
+      schema_floor: [{ id: 1, floor: '1764807000000' }],
       rate_buckets: rowsOf('rate_buckets').map(({ yields: _yields, ...row }) => row),
+      error_group_changes: rowsOf('error_group_changes').map(
+        ({ error_type: _type, message: _message, ...row }) => row,
+      ),
     };
     const kept = new Set(linesOf(tables, expected));
     expect(linesOf(expected, expected).filter((line) => !kept.has(line))).toEqual([]);

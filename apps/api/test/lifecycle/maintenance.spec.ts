@@ -181,7 +181,7 @@ describe('The program migrate', () => {
     expect((await migrate('down', '--dry-run')).lines[0]).toBe(`would revert  ${last}`);
     expect((await migrate('down')).lines).toContain(`missing  ${last}`);
     await underMigrationLock({ url: database().url }, async (dataSource) => {
-      for (const _ of names.filter((name) => name.slice(-13) > '1764801000000').slice(1))
+      for (const _ of names.filter((name) => name.slice(-13) > '1764807000000').slice(1))
         await migrateDown(dataSource);
     });
     const refused = await migrate('down');

@@ -43,7 +43,7 @@ describe('The baseline of OceanBase', () => {
     expect(await schema()).toMatchObject({ missing: [], newer: ['AddLater9999999999999'] });
 
     const names = migrations.map(({ name }) => name);
-    const later = names.slice(names.indexOf('NameQueuesInMarkers1764801000000') + 1);
+    const later = names.slice(names.indexOf('IndexAuditLog1764807000000') + 1);
     for (let count = 0; count <= later.length; count += 1) await migrateDown(dataSource());
     for (const options of [['down'], ['down', '--dry-run']])
       expect(await runProgram('migrate', options, database().url)).toMatchObject({

@@ -9,18 +9,12 @@ const columns = [
  * Adds the settings `retention.keepDead` and `catchUpBeyondWindow`, which are off for stored queues and schedules. They
  * are columns, because a replica that does not know a member of `configuration` refuses every patch of that row.
  */
-export class KeepMissedWork1764802000000 implements MigrationInterface {
+export class KeepMissedWork1764802000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'KeepMissedWork1764802000000';
 
   async up(runner: QueryRunner): Promise<void> {
     for (const [table, column] of columns)
       if (!(await runner.hasColumn(table, column)))
         await runner.query(`ALTER TABLE ${table} ADD COLUMN ${column} BIGINT NULL`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    for (const [table, column] of columns)
-      if (await runner.hasColumn(table, column))
-        await runner.query(`ALTER TABLE ${table} DROP COLUMN ${column}`);
   }
 }

@@ -69,7 +69,7 @@ const requoteGroups = `
   SELECT sample_task_id, last_seen_at, -1, 0, error_group, queue_id, '' FROM error_groups`;
 
 /** Brings the rows that releases before 0.12.0 wrote into today's form, so that no reader has to know theirs. */
-export class CompleteOldRows1764804000000 implements MigrationInterface {
+export class CompleteOldRows1764804000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'CompleteOldRows1764804000000';
 
   async up(runner: QueryRunner): Promise<void> {
@@ -82,7 +82,4 @@ export class CompleteOldRows1764804000000 implements MigrationInterface {
     await renameDoneInViews(runner);
     await runner.query(requoteGroups);
   }
-
-  /** Release 0.12.0 reads the completed rows. */
-  async down(): Promise<void> {}
 }

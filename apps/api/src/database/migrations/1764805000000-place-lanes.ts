@@ -8,7 +8,7 @@ const hasRing = async (runner: QueryRunner): Promise<boolean> =>
   );
 
 /** Gives each lane a place in the ring of its queue. Lanes that are written without one get the place 0. */
-export class PlaceLanes1764805000000 implements MigrationInterface {
+export class PlaceLanes1764805000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'PlaceLanes1764805000000';
 
   async up(runner: QueryRunner): Promise<void> {
@@ -19,12 +19,5 @@ export class PlaceLanes1764805000000 implements MigrationInterface {
       await runner.query(
         'ALTER TABLE lanes ADD KEY lanes_in_ring (queue_id, wait_rate, wait_until_ms, ready_priority, place, lane)',
       );
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    if (await hasRing(runner)) await runner.query('ALTER TABLE lanes DROP KEY lanes_in_ring');
-    for (const column of columns)
-      if (await runner.hasColumn('lanes', column))
-        await runner.query(`ALTER TABLE lanes DROP COLUMN ${column}`);
   }
 }

@@ -11,17 +11,12 @@ const columns = [
  * Lets a task name the newer task that takes its place, and remember that a worker has released it. Lets a dedup key
  * outlast its window.
  */
-export class SupersedeTasks1764806000000 implements MigrationInterface {
+export class SupersedeTasks1764806000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'SupersedeTasks1764806000000';
 
   async up(runner: QueryRunner): Promise<void> {
     for (const [table, name, type] of columns)
       if (!(await runner.hasColumn(table, name)))
         await runner.query(`ALTER TABLE ${table} ADD COLUMN ${name} ${type}`);
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    for (const [table, name] of columns)
-      if (await runner.hasColumn(table, name)) await runner.query(`ALTER TABLE ${table} DROP COLUMN ${name}`);
   }
 }

@@ -15,17 +15,12 @@ const hasQueueIndex = async (runner: QueryRunner): Promise<boolean> =>
   );
 
 /** Lets the audit log be searched by queue, and by the tasks of operations that have been pruned. */
-export class IndexAuditLog1764807000000 implements MigrationInterface {
+export class IndexAuditLog1764807000000 implements Omit<MigrationInterface, 'down'> {
   readonly name = 'IndexAuditLog1764807000000';
 
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(createAuditedTasks);
     if (!(await hasQueueIndex(runner)))
       await runner.query('ALTER TABLE audit_log ADD KEY audit_log_by_queue (queue, at)');
-  }
-
-  async down(runner: QueryRunner): Promise<void> {
-    if (await hasQueueIndex(runner)) await runner.query('ALTER TABLE audit_log DROP KEY audit_log_by_queue');
-    await runner.query('DROP TABLE IF EXISTS audited_tasks');
   }
 }

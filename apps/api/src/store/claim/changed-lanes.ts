@@ -2,7 +2,6 @@
  * Writes the table `lanes` (see `lanes.ts`). All statements go out with the COMMIT, and pass their results on in a
  * variable of the session. So a replica that freezes holds no lane, and enqueues and completions need not wait for it.
  */
-import { crc32 } from 'node:zlib';
 import { batchesWithin, limits } from '@spool/contracts';
 import { rankOf, splitRank } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -71,13 +70,10 @@ interface Fill {
   tasks: number;
 }
 
-/**
- * A position before all tasks of a rank, whose ids may not be known yet. No two lanes may share a position, because the
- * last release pages through the lanes by it.
- */
-const positionBefore = (rank: number, lane: Buffer): unknown[] => {
+/** A position before all tasks of a rank, whose ids may not be known yet. */
+const positionBefore = (rank: number): unknown[] => {
   const { priority, eligibleAtMs } = splitRank(rank);
-  return eligibleAtMs === 0 ? [priority, sqlTime(0), 0] : [priority, sqlTime(eligibleAtMs - 1), crc32(lane)];
+  return [priority, sqlTime(Math.max(0, eligibleAtMs - 1)), 0];
 };
 
 /** Collects what a transaction has done to lanes. */
@@ -153,7 +149,7 @@ export class ChangedLanes {
       .flatMap(([queueId, fills]) =>
         sortedBytes(fills.keys()).map((lane) => {
           const { rank = 0, place = 0 } = fills.get(lane.toString('utf8')) ?? {};
-          return [queueId, lane, ...positionBefore(rank, lane), place];
+          return [queueId, lane, ...positionBefore(rank), place];
         }),
       );
     // A Galera node conflicts with another that closes the lane only if it really changes the row (ADR 34).

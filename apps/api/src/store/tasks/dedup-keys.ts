@@ -1,6 +1,5 @@
 import type { KnownTask } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy } from '../../shared/collections.js';
 import { rowTable, sortedBytes } from '../sql/key-lists.js';
 import { type ExpiredRow, fromExpired, pruningByExpiry } from '../sql/pruning.js';
 import { findRunnable } from './superseded-tasks.js';
@@ -40,20 +39,12 @@ interface KeyRow {
 
 const idBytes = 8;
 
-/**
- * Encodes the digest of a task's content for storage, prefixed with the task's id. A prefix that differs from the
- * row's `task_id` shows that the digest belongs to an earlier task with the same key.
- */
+/** The stored digest of a task's content. The last release ignores one that does not begin with the task's id. */
 const storedDigest = (taskId: string, digest: string): Buffer => {
   const id = Buffer.alloc(idBytes);
   id.writeBigInt64BE(BigInt(taskId));
   return Buffer.concat([id, Buffer.from(digest, 'hex')]);
 };
-
-const digestOf = ({ task_id: taskId, digest }: KeyRow): string | null =>
-  digest !== null && digest.readBigInt64BE() === BigInt(taskId)
-    ? digest.subarray(idBytes).toString('hex')
-    : null;
 
 /** A dedup key of a queue. */
 export interface QueueKey {
@@ -75,7 +66,7 @@ export const lockDedupKeys = async (
   keys: readonly QueueKey[],
 ): Promise<Map<number, StoredKeys>> => {
   if (keys.length === 0) return new Map();
-  const byQueue = [...groupBy(keys, ({ queueId }) => queueId)]
+  const byQueue = [...Map.groupBy(keys, ({ queueId }) => queueId)]
     .map(([queueId, ofQueue]) => [queueId, sortedBytes(ofQueue.map(({ key }) => key))] as const)
     .sort(([left], [right]) => left - right);
   const sorted = byQueue.flatMap(([queueId, ofQueue]) => ofQueue.map((key) => [queueId, key]));
@@ -87,7 +78,7 @@ export const lockDedupKeys = async (
   for (const row of rows) {
     if (row.task_id === noTask) continue;
     const [ofQueue, key] = [stored.get(row.queue_id), row.dedup_key.toString('utf8')];
-    const task = { taskId: row.task_id, digest: digestOf(row) };
+    const task = { taskId: row.task_id, digest: row.digest?.toString('hex', idBytes) ?? null };
     if (Number(row.is_open) === 1) ofQueue?.open.set(key, task);
     else if (Number(row.is_kept) === 1) ofQueue?.kept.set(key, task);
   }

@@ -197,13 +197,6 @@ describe('Tasks with a key in the main lane', () => {
   });
 });
 
-it('The lanes of one batch have distinct positions, by which the last release pages through them', async () => {
-  const queue = await here.makeQueue();
-  await here.enqueueBatch(queue, tasksOf('abcdef'));
-  const select = `SELECT DISTINCT ready_priority, ready_at, id FROM lanes WHERE ${ofQueue} LIMIT 9`;
-  expect(await readRows(spool, select, [queue])).toHaveLength(6);
-});
-
 it('A lane that another connection has locked keeps no task from being enqueued or worked', async () => {
   const queue = await here.makeQueue();
   await here.enqueue(queue, { limitKey: 'locked' });

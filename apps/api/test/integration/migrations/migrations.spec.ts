@@ -313,12 +313,12 @@ describe('The migrations', () => {
   it('raise the floor to the newest migration of the last release, and can be reverted down to it', async () => {
     const floorOf = async () => Number((await dataSource.query('SELECT floor FROM schema_floor'))[0].floor);
     await migrateUp(dataSource);
-    expect(await floorOf()).toBe(1_764_801_000_000);
+    expect(await floorOf()).toBe(1_764_807_000_000);
     for (const _ of revertible) await migrateDown(dataSource);
     expect(await dataSource.query('SELECT name FROM migrations ORDER BY timestamp DESC LIMIT 1')).toEqual([
-      { name: 'NameQueuesInMarkers1764801000000' },
+      { name: 'IndexAuditLog1764807000000' },
     ]);
-    expect(await floorOf()).toBe(1_764_797_000_000);
+    expect(await floorOf()).toBe(1_764_801_000_000);
   });
 
   it('continue the ids and tokens that a revert of all migrations has saved', async () => {
@@ -331,7 +331,7 @@ describe('The migrations', () => {
   it('complete the rows that older releases wrote', async () => {
     await migrateTo(1);
     await fillFirstSchema();
-    await migrateTo(migrations.length - revertible.length);
+    await migrateTo(migrations.findIndex(({ name }) => name.startsWith('CompleteOldRows')));
     const views = [
       'state:done',
       'queue:a  state:"done" type:b',

@@ -4,7 +4,6 @@ import { expect, it } from '@jest/globals';
 import { readRows } from '@spool/test-bed/support/database-faults.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { serverTypeOf } from '../../../src/database/data-source.js';
-import { groupBy } from '../../../src/shared/collections.js';
 
 const spool = setUpSpool();
 const file = new URL('../../../schema.sql', import.meta.url);
@@ -54,10 +53,10 @@ const byName = ([left]: [unknown, unknown], [right]: [unknown, unknown]): number
 const withoutComments = (text: string): string => text.replace(/^ *--.*\n/gm, '');
 
 it('schema.sql shows the schema that the migrations leave', async () => {
-  const columns = groupBy(await readRows<Row>(spool, selectColumns), ({ tableName }) => tableName);
-  const indexes = groupBy(await readRows<Row>(spool, selectIndexes), ({ tableName }) => tableName);
+  const columns = Map.groupBy(await readRows<Row>(spool, selectColumns), ({ tableName }) => tableName);
+  const indexes = Map.groupBy(await readRows<Row>(spool, selectIndexes), ({ tableName }) => tableName);
   const wanted = [...columns].map(([table, ofTable]) => {
-    const keys = [...groupBy(indexes.get(table) ?? [], ({ name }) => name)].sort(byName).map(indexOf);
+    const keys = [...Map.groupBy(indexes.get(table) ?? [], ({ name }) => name)].sort(byName).map(indexOf);
     return `CREATE TABLE ${table} (\n  ${[...ofTable.map(columnOf), ...keys].join(',\n  ')}\n);`;
   });
   const { kind } = serverTypeOf(spool.database.dataSource);

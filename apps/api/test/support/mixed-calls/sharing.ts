@@ -2,7 +2,6 @@
 import { jest } from '@jest/globals';
 import type { TestSpool } from '@spool/test-bed/support/spool.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
-import { groupBy } from '../../../src/shared/collections.js';
 import type { Call } from './calls.js';
 import type { Stage } from './stage.js';
 
@@ -43,7 +42,7 @@ export const expectedSharing = ({ application }: TestSpool, calls: readonly Stag
     [...stage.state.queues.keys()].some((queue) => separated.has(queue)) ||
     calls.some((other) => other.stage === stage && runsAlone(other.call));
   const sharing = calls.filter((one, place) => !isApart(one) && !waitsInLongPoll(one, calls.slice(0, place)));
-  return [...groupBy(sharing, (one) => sharingOf(one, spansQueues))]
+  return [...Map.groupBy(sharing, (one) => sharingOf(one, spansQueues))]
     .flatMap(([key, { length }]) => (key === null || length < 2 ? [] : length))
     .sort((left, right) => right - left);
 };
