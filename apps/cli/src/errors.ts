@@ -55,7 +55,7 @@ export const endedEarly = (cause: unknown, progress: string): CommandError =>
 
 /** Why a connection failed, in parentheses, such as a certificate or a loop of redirects. Empty for a refused one. */
 export const reasonOf = (error: Error): string => {
-  if (types.isNativeError(error.cause)) return reasonOf(error.cause);
+  if (types.Error.isError(error.cause)) return reasonOf(error.cause);
   return error.message === '' || error.message.includes('ECONNREFUSED') ? '' : ` (${error.message})`;
 };
 

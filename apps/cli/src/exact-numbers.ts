@@ -33,7 +33,7 @@ const replaceParts = (value: unknown, replace: (part: unknown) => unknown): unkn
   return root[0];
 };
 
-/** Node 20 does not show the source of a number, so an exact number passes the parser as a string with this prefix. */
+/** An exact number passes the parser as a string with this prefix, because a reviver is slow and fails on a deep text. */
 const mark = randomUUID();
 
 /** Parses a valid JSON text. */

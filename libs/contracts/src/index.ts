@@ -11,7 +11,6 @@ export * from './dead-task.js';
 export * from './error-analysis/index.js';
 export * from './explanation.js';
 export * from './forecast.js';
-export * from './group-by.js';
 export * from './idempotency-key.js';
 export * from './join.js';
 export * from './json.js';

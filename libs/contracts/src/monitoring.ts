@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { severalQueues } from './dead-task.js';
 import { meaningsOf, paragraphs } from './descriptions.js';
-import { groupBy } from './group-by.js';
 import { headline, sharedText } from './listed-error.js';
 import { limits } from './limits.js';
 import { pageOf } from './paging.js';
@@ -113,7 +112,7 @@ export interface ProblemFold {
 
 /** Folds problems under their causes. Where a cause is not among them, the first problem of its group stands for it. */
 export const foldProblems = (problems: readonly HealthProblem[]): ProblemFold[] =>
-  [...groupBy(problems, (one) => one.group ?? one).values()].flatMap((members) => {
+  [...Map.groupBy(problems, (one) => one.group ?? one).values()].flatMap((members) => {
     const problem = members.find(({ folded }) => folded !== undefined) ?? members[0];
     if (problem === undefined) return [];
     const worst = healthProblemSeverity.options.find((one) =>

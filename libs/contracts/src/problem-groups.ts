@@ -1,5 +1,4 @@
 /** Ranks problems by what they do to the work. The service cuts a long list in the order in which the console shows it. */
-import { groupBy } from './group-by.js';
 import { foldProblems, type HealthProblem, type ProblemFold } from './monitoring.js';
 import { harmOf, harms } from './problem-harm.js';
 
@@ -77,7 +76,7 @@ const worstFirst = <Item>(items: readonly Item[], foldsOf: (item: Item) => reado
     .sort((left, right) => left.rank - right.rank || right.size - left.size)
     .map(({ item }) => item);
 
-const byQueue = (problems: readonly HealthProblem[]) => groupBy(problems, ({ queue }) => queue);
+const byQueue = (problems: readonly HealthProblem[]) => Map.groupBy(problems, ({ queue }) => queue);
 
 /** One line for each cause, the most harmful first. */
 export const linesOf = (problems: readonly HealthProblem[]): ProblemLine[] => {
@@ -92,11 +91,13 @@ export const linesOf = (problems: readonly HealthProblem[]): ProblemLine[] => {
 /** Problems by the queue of their cause. The queue with the most harm comes first. */
 export const groupByQueue = (problems: readonly HealthProblem[]): ProblemGroup[] => {
   const ofQueues = byQueue(problems);
-  const groups = [...groupBy(linesOf(problems), ({ problem }) => problem.queue)].map(([queue, caused]) => {
-    // A queue's worst problem may be folded into another queue. It must not look better here than on its own page.
-    const own = linesOf(ofQueues.get(queue) ?? []);
-    return { queue, lines: weigh(own).rank < weigh(caused).rank ? own : caused };
-  });
+  const groups = [...Map.groupBy(linesOf(problems), ({ problem }) => problem.queue)].map(
+    ([queue, caused]) => {
+      // A queue's worst problem may be folded into another queue. It must not look better here than on its own page.
+      const own = linesOf(ofQueues.get(queue) ?? []);
+      return { queue, lines: weigh(own).rank < weigh(caused).rank ? own : caused };
+    },
+  );
   return worstFirst(groups, ({ lines }) => lines);
 };
 

@@ -36,8 +36,7 @@ export const until = (awaited: string, holds: () => Promise<boolean> | boolean):
 
 /** A promise, and the function that resolves it. */
 export const makeSignal = () => {
-  let send = (): void => undefined;
-  const received = new Promise<void>((resolve) => (send = resolve));
+  const { promise: received, resolve: send } = Promise.withResolvers<void>();
   return { received, send };
 };
 

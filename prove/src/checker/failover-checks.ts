@@ -43,26 +43,14 @@ const overlap = (left: Period, right: Period): boolean =>
 const summarise = (rule: string, what: string, cases: readonly string[]): Finding[] =>
   cases.length === 0 ? [] : [{ rule, text: `${cases.length} ${what}, the first: ${cases[0]}` }];
 
-const groupBy = <Item>(items: readonly Item[], keyOf: (item: Item) => string | null): Map<string, Item[]> => {
-  const groups = new Map<string, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (key === null) continue;
-    const group = groups.get(key) ?? [];
-    group.push(item);
-    groups.set(key, group);
-  }
-  return groups;
-};
-
 const ambiguous = <Item>(
   items: readonly Item[],
   keyOf: (item: Item) => string | null,
   thingOf: (item: Item) => string,
 ): string[] =>
-  [...groupBy(items, keyOf)].flatMap(([key, group]) => {
+  [...Map.groupBy(items, keyOf)].flatMap(([key, group]) => {
     const things = [...new Set(group.map(thingOf))];
-    return things.length > 1 ? [`${key} names ${things.join(' and ')}`] : [];
+    return key !== null && things.length > 1 ? [`${key} names ${things.join(' and ')}`] : [];
   });
 
 const checkNames = ({ enqueues, runs }: FailoverRecords): Finding[] => {
@@ -80,10 +68,10 @@ const checkNames = ({ enqueues, runs }: FailoverRecords): Finding[] => {
 
 /** Compares each run with the one that started before it in its thread. */
 const compareNeighbours = (runs: readonly Run[], isWrong: (earlier: Run, later: Run) => boolean): string[] =>
-  [...groupBy(runs, ({ threadId }) => threadId).values()].flatMap((thread) =>
+  [...Map.groupBy(runs, ({ threadId }) => threadId)].flatMap(([threadId, thread]) =>
     thread.flatMap((later, index) => {
       const earlier = thread[index - 1];
-      return earlier !== undefined && isWrong(earlier, later)
+      return threadId !== null && earlier !== undefined && isWrong(earlier, later)
         ? [`${later.name} with token ${later.token} after ${earlier.name} with token ${earlier.token}`]
         : [];
     }),
@@ -120,7 +108,7 @@ const checkRuns = ({ enqueues, runs, lostPeriods }: FailoverRecords): Finding[] 
   const safeFromMs = Math.max(-Infinity, ...lostPeriods.map(({ untilMs }) => untilMs));
   const safe = new Map(enqueues.filter(({ fromMs }) => fromMs > safeFromMs).map((one) => [one.name, one]));
   const judged = runs.filter(({ name }) => safe.has(name));
-  const repeated = [...groupBy(judged, ({ name }) => name)].filter(([, group]) => group.length > 1);
+  const repeated = [...Map.groupBy(judged, ({ name }) => name)].filter(([, group]) => group.length > 1);
   // An enqueue without a response may take effect at any later time, so it has no place in the order.
   const confirmed = judged.filter(({ name }) => safe.get(name)?.id !== null);
   const sentAtMs = ({ name }: Run): number => safe.get(name)?.fromMs ?? 0;

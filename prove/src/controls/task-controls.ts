@@ -85,8 +85,8 @@ export const taskControls: readonly Control[] = [
     name: "a dead task's thread does not advance",
     layers: wrongApi(
       'core/change/change-tasks.js',
-      'groupBy(changes, ({ task })=>task.threadKey)',
-      "groupBy(changes.filter(({ kind })=>kind !== 'dead'), ({ task })=>task.threadKey)",
+      'Map.groupBy(changes, ({ task })=>task.threadKey)',
+      "Map.groupBy(changes.filter(({ kind })=>kind !== 'dead'), ({ task })=>task.threadKey)",
     ),
     reason: /^(order|repaired|stuck|audit): /,
     trouble: 'none',

@@ -2,7 +2,6 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { createSecureContext } from 'node:tls';
-import { isNativeError } from 'node:util/types';
 import { defaultTlsMode, strictest, type TlsMode, verifiesCertificate } from '@spool/contracts/database-url';
 import { type DatabaseUrl, DatabaseUrlError } from './database-url.js';
 import { readTlsParameters, turnsTlsOff, type TlsRequest } from './tls-parameters.js';
@@ -32,7 +31,7 @@ const readPem = (what: string, given: string | undefined, parse: (pem: string) =
     parse(pem);
     return pem;
   } catch (error) {
-    const isUnreadable = isNativeError(error) && 'syscall' in error;
+    const isUnreadable = Error.isError(error) && 'syscall' in error;
     const cause = isUnreadable
       ? `cannot be read (${String(Reflect.get(error, 'code'))})`
       : 'is not valid PEM';

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { BlockList, isIP } from 'node:net';
-import { isNativeError } from 'node:util/types';
 import { z } from 'zod';
 import { isKeyEntry } from '../shared/keyring.js';
 import { parseAllowed } from './allowed-hosts.js';
@@ -56,7 +55,7 @@ export const pemFile = (kind: string, parse: (content: string) => unknown) =>
       try {
         return readFileSync(file, 'utf8');
       } catch (error) {
-        const code: unknown = isNativeError(error) ? Reflect.get(error, 'code') : error;
+        const code: unknown = Error.isError(error) ? Reflect.get(error, 'code') : error;
         context.addIssue(`must be a file that can be read (${String(code)})`);
         // oxlint-disable-next-line typescript/no-unsafe-never -- zod discards this value after an issue
         return z.NEVER;

@@ -3,7 +3,6 @@ import { isHtmlPage } from '@spool/contracts';
 import { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { listedMessage } from '../shared/attempt-summary.js';
-import { groupBy } from '../shared/collections.js';
 import { hourMs } from '../shared/time.js';
 import { markChanged } from '../store/events/changes.js';
 import {
@@ -43,7 +42,7 @@ const threadsAfter = async (sql: Sql, changes: readonly KnownChange[]) => {
   const inThreads = changes.flatMap(({ threadKey, ...change }) =>
     threadKey === null ? [] : [{ ...change, threadKey }],
   );
-  const byThread = [...groupBy(inThreads, groupThreadKey)];
+  const byThread = [...Map.groupBy(inThreads, groupThreadKey)];
   const before = await readGroupThreads(
     sql,
     byThread.flatMap(([, [first]]) => (first === undefined ? [] : [first])),
@@ -65,8 +64,8 @@ const threadsAfter = async (sql: Sql, changes: readonly KnownChange[]) => {
 const hoursOf = (changes: readonly KnownChange[]): GroupHour[] => {
   const deaths = changes.filter((change) => deathsOf(change) > 0);
   const hourOf = ({ diedAtMs }: KnownChange): number => Math.floor(diedAtMs / hourMs) * hourMs;
-  return [...groupBy(deaths, ({ group }) => group)].flatMap(([group, ofGroup]) =>
-    [...groupBy(ofGroup, hourOf)].map(([hourAtMs, ofHour]) => ({
+  return [...Map.groupBy(deaths, ({ group }) => group)].flatMap(([group, ofGroup]) =>
+    [...Map.groupBy(ofGroup, hourOf)].map(([hourAtMs, ofHour]) => ({
       group,
       hourAtMs,
       deaths: ofHour.reduce((sum, change) => sum + deathsOf(change), 0),
@@ -145,7 +144,7 @@ const foldErrorGroups = async (sql: Sql, limit: number): Promise<number> => {
   const changes = taken.filter(hasGroup);
   if (changes.length === 0 && quoting.length === 0) return taken.length;
   const { after, threadsMore } = await threadsAfter(sql, changes);
-  const byGroup = [...groupBy(changes, ({ group }) => group)].sort(([left], [right]) =>
+  const byGroup = [...Map.groupBy(changes, ({ group }) => group)].sort(([left], [right]) =>
     left < right ? -1 : 1,
   );
   const updates = byGroup.flatMap(([group, [first, ...others]]) =>

@@ -20,7 +20,6 @@ import {
   wholeQueue,
 } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
-import { groupBy } from '../shared/collections.js';
 import { isoTime, isoTimeOrNull } from '../shared/time.js';
 import { findSlotHolders } from '../store/claim/limit-usage.js';
 import { readOverrides, type StoredTerms } from '../store/queues/overrides.js';
@@ -109,7 +108,7 @@ export const readFirstLimits = async (
   queues: readonly QueueRecord[],
   tasks: readonly (ReadyTask & { readonly queueId: number })[],
 ): Promise<Map<string, Cause | undefined>> => {
-  const byQueue = groupBy(tasks, ({ queueId }) => queueId);
+  const byQueue = Map.groupBy(tasks, ({ queueId }) => queueId);
   const limited = queues.filter(
     (queue) => byQueue.has(queue.id) && (isLimited(queue) || queue.overridden !== 'none'),
   );

@@ -108,8 +108,7 @@ export class CommitWatch {
 
   /** Waits for a write that only serves to give the next read fresher data. Stops waiting if commits seem to hang. */
   async beforeRead(writing: Promise<unknown>): Promise<void> {
-    let goOn!: () => void;
-    const givenUp = new Promise<void>((resolve) => (goOn = resolve));
+    const { promise: givenUp, resolve: goOn } = Promise.withResolvers<void>();
     this.waitingReads.add(goOn);
     if (this.sinceMs !== null || this.checksWithoutCommit() > 0) goOn();
     try {

@@ -272,8 +272,7 @@ export class Database {
   }
 
   private async unlessHeldUp(writing: Promise<unknown>): Promise<void> {
-    let goOn!: () => void;
-    const paused = new Promise<void>((resolve) => (goOn = resolve));
+    const { promise: paused, resolve: goOn } = Promise.withResolvers<void>();
     this.waitingReads.add(goOn);
     if (this.gate?.isPaused === true) goOn();
     try {

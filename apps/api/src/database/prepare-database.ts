@@ -1,5 +1,4 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { isNativeError } from 'node:util/types';
 import type { DataSource } from 'typeorm';
 import { ConfigError } from '../config/config.js';
 import { SpoolError } from '../shared/spool-error.js';
@@ -114,7 +113,7 @@ const isTransient = (error: unknown): boolean => {
 
 /** The error as one line. If all addresses of a host fail, Node's error has a code but no message. */
 const lineOf = (error: unknown): string => {
-  if (!isNativeError(error)) return String(error);
+  if (!Error.isError(error)) return String(error);
   const text = error.message === '' ? String(Reflect.get(error, 'code')) : error.message;
   return text.replaceAll(/\s+/g, ' ').replace(/\.$/, '');
 };

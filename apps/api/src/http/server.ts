@@ -149,10 +149,7 @@ const tooManyPipelined = (): SpoolError =>
     { retryAfterSeconds: 1 },
   );
 
-/**
- * Tracks an unfinished response. Disconnects are detected on the connection, because Node 20 and 22 emit no `close` on
- * a pipelined response that is still waiting for its turn.
- */
+/** Tracks an unfinished response. */
 export class OpenResponse {
   private callbacks: (() => void)[] = [];
   private controller: AbortController | undefined;
@@ -276,10 +273,7 @@ export class OpenConnections {
     socket.once('end', () => {
       for (const response of responses) response.hangUp();
     });
-    socket.once('close', () => {
-      this.open.delete(socket);
-      for (const response of responses.slice()) response.end();
-    });
+    socket.once('close', () => this.open.delete(socket));
     return responses;
   }
 

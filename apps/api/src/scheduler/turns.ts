@@ -1,6 +1,5 @@
 /** How a job shares its time, so that the backlog of one queue does not delay the others. */
 import { isDatabaseDown } from '../database/database-error.js';
-import { groupBy } from '../shared/collections.js';
 
 interface OfQueue {
   readonly queueId: number;
@@ -9,7 +8,7 @@ interface OfQueue {
 /** The first item of each queue, then the second of each, and so on. */
 export const inTurns = <Item extends OfQueue>(items: Iterable<Item>): Item[] => {
   const rounds: Item[][] = [];
-  for (const ofQueue of groupBy(items, ({ queueId }) => queueId).values())
+  for (const ofQueue of Map.groupBy(items, ({ queueId }) => queueId).values())
     for (const [place, item] of ofQueue.entries()) (rounds[place] ??= []).push(item);
   return rounds.flat();
 };

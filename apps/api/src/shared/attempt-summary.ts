@@ -2,7 +2,6 @@
  * A size-limited summary of how a queue's latest attempts ended. Summaries from replicas can be merged in any order.
  */
 import { errorSummary, limits, type RootCause } from '@spool/contracts';
-import { groupBy } from './collections.js';
 import { dayMs } from './time.js';
 
 /** What lists show in place of an error's own type and message. */
@@ -124,7 +123,7 @@ const joined = (runs: readonly (Streak & { readonly atMs: number })[]): Streak |
   }, null);
 
 const mergeErrors = (tallies: readonly ErrorTally[]): ErrorTally[] =>
-  [...groupBy(newestFirst(tallies, Infinity), ({ key }) => key).values()]
+  [...Map.groupBy(newestFirst(tallies, Infinity), ({ key }) => key).values()]
     .slice(0, limits.recentErrorsPerQueue)
     .flatMap((alike) => {
       const [latest] = alike;

@@ -16,8 +16,6 @@ export const countWithin = <Item>(
 export const idsOf = (records: Iterable<{ readonly id: string }>): string[] =>
   [...records].map(({ id }) => id);
 
-export { groupBy } from '@spool/contracts';
-
 /** Indexes items by a unique key. */
 export const indexBy = <Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item> => {
   const index = new Map<Key, Item>();

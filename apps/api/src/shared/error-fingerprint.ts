@@ -7,7 +7,6 @@ import {
   type TraceFrame,
   withoutPackage,
 } from '@spool/contracts';
-import { groupBy } from './collections.js';
 import { causeCodesOf } from './fingerprint/cause-codes.js';
 import { gistOf, wordingOf } from './fingerprint/message-wording.js';
 
@@ -49,7 +48,7 @@ const functionOf = ({ name, place }: TraceFrame): string => {
  * frames from an unrecognised library cannot crowd out the application's frames.
  */
 const innermostFunctions = (frames: readonly TraceFrame[], count: number): string[] =>
-  [...groupBy(frames, ({ owner }) => owner).values()].flatMap((own) =>
+  [...Map.groupBy(frames, ({ owner }) => owner).values()].flatMap((own) =>
     distinct(own.map(functionOf)).slice(0, count),
   );
 
@@ -58,7 +57,7 @@ const innermostFunctions = (frames: readonly TraceFrame[], count: number): strin
  * wherever in the cycle the stack overflowed.
  */
 const cycleOf = (frames: readonly TraceFrame[]): string[] => {
-  const cycle = [...groupBy(frames, functionOf)].filter(([, calls]) => calls.length > 1);
+  const cycle = [...Map.groupBy(frames, functionOf)].filter(([, calls]) => calls.length > 1);
   return cycle.length === 0 ? innermostFunctions(frames, 1) : cycle.map(([name]) => name).sort();
 };
 

@@ -1,7 +1,7 @@
 /**
- * Parses and writes JSON without changing any number. `JSON.parse` in Node 20 does not expose a number's source text,
- * so a number that parsing would change is first wrapped in a marked string. The native parser does the rest, so
- * strings and key order come out the same as for any other request.
+ * Parses and writes JSON without changing any number. A number that parsing would change is first wrapped in a marked
+ * string. The native parser does the rest, so strings and key order come out the same as for any other request. A
+ * reviver would see each number's source too, but is ten times slower, and overflows the stack on a deep text.
  */
 import { randomBytes } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';

@@ -1,13 +1,6 @@
 /** A restarted task waits while its key is paused, and a canary then keeps the whole restart waiting. */
 import { Box } from '@mantine/core';
-import {
-  counted,
-  formatCount,
-  groupBy,
-  limits,
-  type OperationDetail,
-  type OperationPreview,
-} from '@spool/contracts';
+import { counted, formatCount, limits, type OperationDetail, type OperationPreview } from '@spool/contracts';
 import { maxReadOverrides, useAllOverrides } from '../../api/overrides.js';
 import { ResumeKeyAction } from '../../features/overrides/override-actions.js';
 import { describeKeyPause } from '../../features/overrides/override-text.js';
@@ -29,7 +22,7 @@ export const PausedKeysWarning = ({ queues }: Pick<OperationPreview, 'queues'>) 
   const { items = [], isWhole = true } = useAllOverrides().data ?? {};
   const names = new Set(queues.map(({ queue }) => queue));
   const paused = [
-    ...groupBy(
+    ...Map.groupBy(
       items.filter(({ queue, pause }) => pause !== null && names.has(queue)),
       ({ queue }) => queue,
     ),

@@ -10,7 +10,7 @@ import {
 } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type AuditContext, systemAuditContext } from '../../shared/caller.js';
-import { groupBy, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/access/audit-log.js';
@@ -42,7 +42,7 @@ export const countInBreakers = async (
   endsOf: () => readonly AttemptEnd[],
 ): Promise<Map<string, LockedTask>> => {
   const guarded = [...queues.values()].filter(hasBreaker);
-  const ends = groupBy(guarded.length === 0 ? [] : endsOf(), ({ task }) => task.queueId);
+  const ends = Map.groupBy(guarded.length === 0 ? [] : endsOf(), ({ task }) => task.queueId);
   const counting = guarded.filter(({ id }) => ends.has(id));
   // Breakers must be locked in id order, so also lock the breakers that this transaction's claim will need later.
   lockBreakers(sql, [...counting, ...claimedQueues]);

@@ -6,7 +6,7 @@ import {
   type ThreadChange,
 } from '@spool/thread-engine';
 import { type Caller, coversQueue, systemCaller } from '../../shared/caller.js';
-import { groupBy, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import { insertCancelled } from '../../store/tasks/finished-tasks.js';
 import { deleteLeases } from '../../store/leases/leases.js';
 import { deleteTasks } from '../../store/tasks/tasks.js';
@@ -182,7 +182,7 @@ const batchesOf = (
 ): ThreadBatch[] => {
   const heldKeys = new Set(holds.map(({ key }) => key));
   const batches: ThreadBatch[] = [];
-  for (const [key, ofThread] of groupBy(changes, ({ task }) => task.threadKey)) {
+  for (const [key, ofThread] of Map.groupBy(changes, ({ task }) => task.threadKey)) {
     const thread = threads.get(key ?? '');
     if (thread === undefined) continue;
     const isHeld = thread.isHeld || heldKeys.has(thread.key);

@@ -1,6 +1,5 @@
 /** Walks over every thread, lease, task and counter, and finds the rows that contradict each other. */
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy } from '../../shared/collections.js';
 import { findQueuesToCount, hasDrifted, readDrifts } from '../../store/queues/counters.js';
 import {
   findInconsistentLeases,
@@ -102,7 +101,7 @@ const positionAfter = (walk: WalkPosition['walk'], last: string | null): WalkPos
 };
 
 export const inconsistentThreads = (rows: readonly InconsistentRow[]): InconsistentThread[] =>
-  [...groupBy(rows, ({ leaseKey }) => leaseKey)].map(([leaseKey, found]) => ({
+  [...Map.groupBy(rows, ({ leaseKey }) => leaseKey)].map(([leaseKey, found]) => ({
     kind: 'thread',
     leaseKey,
     taskIds: found.flatMap(({ taskId }) => taskId ?? []),

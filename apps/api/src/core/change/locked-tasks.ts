@@ -1,6 +1,6 @@
 import { TransactionConflict } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import {
   type EarliestSearch,
   lockEarliestOthers,
@@ -197,7 +197,7 @@ const lockRowsThenOthers = async (
 
 const exclusionsOf = (locations: readonly TaskLocation[]): MemberExclusion[] => {
   const exclusions: MemberExclusion[] = [];
-  for (const [threadKey, members] of groupBy(locations, (location) => location.threadKey))
+  for (const [threadKey, members] of Map.groupBy(locations, (location) => location.threadKey))
     if (threadKey !== null) exclusions.push({ threadKey, excludedIds: idsOf(members) });
   return exclusions;
 };

@@ -1,5 +1,4 @@
 import { inheritedPriority, rankOf } from '@spool/thread-engine';
-import { groupBy } from '../../shared/collections.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import { type LiveTask, lockTasks, updatePriorities } from '../../store/tasks/tasks.js';
 import { readMemberPriorities, readThreads } from '../../store/threads/threads.js';
@@ -43,7 +42,7 @@ export const inheritPriorities = async (
     sql,
     [...threads.values()].flatMap(({ currentId }) => currentId ?? []),
   );
-  const members = groupBy(priorities, ({ threadKey }) => threadKey);
+  const members = Map.groupBy(priorities, ({ threadKey }) => threadKey);
   const queueIds = new Set(inheriting.map(({ queue }) => queue.id));
   const heads = [...current.values()].filter(
     ({ queueId, eligibleAtMs }) => eligibleAtMs !== null && queueIds.has(queueId),

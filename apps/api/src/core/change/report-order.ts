@@ -6,7 +6,7 @@ import type { ItemRefusal, RunningItem } from '@spool/contracts';
 import { decideReport, type LeaseLine, type ReportDecision } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
-import { groupBy, idsOf, indexBy } from '../../shared/collections.js';
+import { idsOf, indexBy } from '../../shared/collections.js';
 import { type Lease, leaseKeyOf } from '../../store/leases/leases.js';
 import { locateTasks, type TaskLocation } from '../../store/tasks/tasks.js';
 import type { LockedTasks } from './locked-tasks.js';
@@ -55,15 +55,15 @@ export const orderReports = async (
   admit?: Admission,
 ): Promise<OrderedReports> => {
   const leasesByToken = indexBy(locked.leases.values(), ({ token }) => token);
-  const ofLeases = [...groupBy(items, ({ leaseToken }) => leasesByToken.get(leaseToken))].flatMap(
+  const ofLeases = [...Map.groupBy(items, ({ leaseToken }) => leasesByToken.get(leaseToken))].flatMap(
     ([lease, own]) => (lease === undefined ? [] : [{ lease, own, ids: lineOf(lease) }]),
   );
   const goneIds = await findGone(sql, locked, ofLeases);
   const leases = ofLeases.map(({ lease, ids }): ReportedLease => ({ lease, ids, settledIds: [], named: [] }));
   const byToken = indexBy(leases, ({ lease }) => lease.token);
   const refusals = new Map<Item, ItemRefusal>();
-  for (const [{ caller }, ofCall] of groupBy(items, ({ audit }) => audit)) {
-    const reports = [...groupBy(ofCall, ({ leaseToken }) => byToken.get(leaseToken))].flatMap(
+  for (const [{ caller }, ofCall] of Map.groupBy(items, ({ audit }) => audit)) {
+    const reports = [...Map.groupBy(ofCall, ({ leaseToken }) => byToken.get(leaseToken))].flatMap(
       ([reported, own]): Report | [] => {
         if (reported === undefined || !covers(locked, caller, reported.lease.queueId)) return [];
         const line = lineFor(locked, reported, caller, goneIds);

@@ -1,5 +1,5 @@
 import { TransactionConflict } from '../../database/database-error.js';
-import { groupBy, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import { deleteAwaitedOutcomes } from '../../store/tasks/awaited-outcomes.js';
 import {
   type CancelledTask,
@@ -107,7 +107,7 @@ const insertAsWaiting = async (
 
 /** Adds the restored tasks to their threads' sizes, because the stored thread rows do not include them yet. */
 const withTasksCounted = (locked: LockedTasks): LockedTasks => {
-  const members = groupBy(locked.tasks.values(), ({ threadKey }) => threadKey);
+  const members = Map.groupBy(locked.tasks.values(), ({ threadKey }) => threadKey);
   const threads = new Map(locked.threads);
   for (const [key, thread] of locked.threads)
     threads.set(key, { ...thread, size: thread.size + (members.get(key)?.length ?? 0) });

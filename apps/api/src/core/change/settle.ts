@@ -8,7 +8,6 @@ import {
 } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { AuditContext } from '../../shared/caller.js';
-import { groupBy } from '../../shared/collections.js';
 import { recordAuditOfTasks } from '../../store/access/audit-log.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { LockedTask, LockedTasks, Outcome } from './locked-tasks.js';
@@ -73,7 +72,7 @@ type PresentedItem = SettleItem & { readonly state: TokenState };
  */
 const attemptEndsOf = ({ tasks }: LockedTasks, items: readonly PresentedItem[]): AttemptEnd[] => {
   const current = items.filter(({ state, leaseToken }) => checkToken(state, leaseToken).kind === 'current');
-  return [...groupBy(current, ({ id }) => tasks.get(id))].flatMap(([task, [item]]): AttemptEnd[] => {
+  return [...Map.groupBy(current, ({ id }) => tasks.get(id))].flatMap(([task, [item]]): AttemptEnd[] => {
     if (task === undefined || item === undefined || item.kind === 'release') return [];
     if (item.kind === 'complete') return [{ task, failure: null }];
     return [{ task, failure: { type: failureOf(item.error).type, retryable: item.retryable } }];
@@ -152,8 +151,8 @@ const recordAudit = (
   accepted: readonly Accepted[],
 ): void => {
   const audited = accepted.filter(({ item }) => item.audit.isAudited);
-  for (const [audit, settled] of groupBy(audited, ({ item }) => item.audit)) {
-    const byOutcome = groupBy(settled, ({ outcome }) => endOfLease(outcome));
+  for (const [audit, settled] of Map.groupBy(audited, ({ item }) => item.audit)) {
+    const byOutcome = Map.groupBy(settled, ({ outcome }) => endOfLease(outcome));
     recordAuditOfTasks(sql, audit, {
       ids: settled.map(({ task }) => task.id),
       queues: settled.map(({ task }) => queues.get(task.queueId)?.name ?? ''),

@@ -1,7 +1,7 @@
 import type { ItemRefusal, TakeBackBatch, TakeBackResult } from '@spool/contracts';
 import { decideRelease, decideTakeBack } from '@spool/thread-engine';
 import { type AuditContext, coversQueue } from '../../shared/caller.js';
-import { groupBy, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAuditOfTasks } from '../../store/access/audit-log.js';
 import {
@@ -78,7 +78,7 @@ const recordTakeBack = (
   taken: readonly TakenTask[],
   { reason, audit }: { readonly reason: string | null; readonly audit: AuditContext },
 ): void => {
-  const byOutcome = groupBy(taken, ({ outcome }) => endOfLease(outcome));
+  const byOutcome = Map.groupBy(taken, ({ outcome }) => endOfLease(outcome));
   const workers = new Set(taken.map(({ task }) => task.lease?.workerId ?? ''));
   recordAuditOfTasks(sql, audit, {
     ids: idsOf(taken.map(({ task }) => task)),

@@ -8,7 +8,7 @@ import {
   type ThreadSnapshot,
 } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy, idsOf, indexBy } from '../../shared/collections.js';
+import { idsOf, indexBy } from '../../shared/collections.js';
 import {
   type LineSearch,
   lockEarliestOthers,
@@ -208,7 +208,7 @@ const loadEarliestOthers = async (
  * tasks, so its result is valid only for a search that excludes exactly the same tasks.
  */
 const readAheadOf = (needed: readonly MemberExclusion[], locked: LockedMembers): EarliestOthers => {
-  const lockedByThread = groupBy(locked.tasks.values(), ({ threadKey }) => threadKey);
+  const lockedByThread = Map.groupBy(locked.tasks.values(), ({ threadKey }) => threadKey);
   const others = new Map<string, ThreadMember | null>();
   for (const { threadKey, excludedIds } of needed) {
     const other = locked.earliestOthers.get(threadKey);

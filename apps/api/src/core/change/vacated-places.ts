@@ -1,7 +1,6 @@
 /** In a thread with strict order, a task that came with `replace` takes the place of the task cancelled for it (D2). */
 import { decidePlaces } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy } from '../../shared/collections.js';
 import { postponeTiedMembers } from '../../store/tasks/superseded-tasks.js';
 import { queueOf } from './changes.js';
 import type { LockedTask, LockedTasks } from './locked-tasks.js';
@@ -20,7 +19,7 @@ export const vacatePlaces = (
 ): Map<string, Place> => {
   const places = new Map<string, Place>();
   const strict = tasks.filter((task) => queueOf(locked, task).configuration.retryOrder === 'block');
-  for (const [threadKey, members] of groupBy(strict, (task) => task.threadKey)) {
+  for (const [threadKey, members] of Map.groupBy(strict, (task) => task.threadKey)) {
     const thread = locked.threads.get(threadKey ?? '');
     if (thread === undefined) continue;
     const front = members.find(

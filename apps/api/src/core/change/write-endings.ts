@@ -1,7 +1,7 @@
 /** Writes the records of dead and finished tasks, and the history of their failed attempts. */
 import type { DeadLetterRecord } from '@spool/contracts';
 import { decideForward, rankOf } from '@spool/thread-engine';
-import { groupBy, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
 import {
   type AwaitedOutcome,
@@ -41,7 +41,7 @@ import { insertCopies, type TaskCopy } from './task-copies.js';
  */
 export const insertDeaths = async (work: Work): Promise<void> => {
   const { transaction, locked, changes } = work;
-  const byRoute = groupBy(
+  const byRoute = Map.groupBy(
     changes.filter((change) => change.kind === 'dead'),
     (death) => routeOf(locked, death),
   );

@@ -1,6 +1,6 @@
 /** Reads the ring of lanes from the replica's cursor, and the first tasks of those lanes, for a deal (`dealing.ts`). */
 import { comparePositions, type KeyBacklog } from '@spool/thread-engine';
-import { groupBy, indexBy } from '../../shared/collections.js';
+import { indexBy } from '../../shared/collections.js';
 import { type Lane, ringFront, type RingPosition } from '../../store/claim/lanes.js';
 import { firstPosition } from '../../store/claim/ready-index.js';
 import type { FoundEntry, ReadyFilter } from '../../store/claim/ready-ranges.js';
@@ -30,7 +30,7 @@ export class KeyFronts {
     private readonly skippedIds: ReadonlySet<string>,
   ) {
     this.state = request.cache.rings.of(request.queue.id, request.types);
-    this.takenByKey = groupBy(request.taken, ({ limitKey }) => limitKey);
+    this.takenByKey = Map.groupBy(request.taken, ({ limitKey }) => limitKey);
     for (const lane of request.filled) this.frontOf(lane);
   }
 

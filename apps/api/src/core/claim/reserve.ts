@@ -1,7 +1,7 @@
 import { limits } from '@spool/contracts';
 import { decideReservation, reservationSize, type ReservationTerms, type Room } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import { type QueueNow, readQueues } from '../../store/queues/queues.js';
 import { envelopeBytes, type ReadyTask } from '../../store/claim/ready-index.js';
 import {
@@ -71,7 +71,7 @@ export const reserveMembers = async (
     decideReservation(task, unchangedOf(found[place] ?? [], locked), terms),
   );
   const allowed = room.takeReserved(members, queueNow.nowMs);
-  return { members: groupBy(allowed, ({ threadKey }) => threadKey), confirmedAtMs };
+  return { members: Map.groupBy(allowed, ({ threadKey }) => threadKey), confirmedAtMs };
 };
 
 const wishesOf = (

@@ -1,5 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { groupBy } from '../../shared/collections.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { times } from '../../shared/timers.js';
 import { maxSharedPayloadBytes } from '../../store/claim/ready-index.js';
@@ -172,7 +171,7 @@ export class WorkerCalls {
 
   private async runOnce(calls: readonly WorkerCall[], watch: LockWatch): Promise<WorkerCallResult[]> {
     const claiming = calls.filter(({ kind }) => kind !== 'settle');
-    const groups = Array.from(groupBy(claiming, keyOf).values(), groupOf);
+    const groups = Array.from(Map.groupBy(claiming, keyOf).values(), groupOf);
     const { kind } = required(calls[0]);
     const purpose = {
       kind: calls.every((call) => call.kind === kind) ? kind : 'exchange',

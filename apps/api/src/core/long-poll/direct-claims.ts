@@ -1,5 +1,4 @@
 import { errorKindOf } from '../../database/database-error.js';
-import { groupBy } from '../../shared/collections.js';
 import { maxSharedPayloadBytes } from '../../store/claim/ready-index.js';
 import { isLimited, type QueueRecord } from '../../store/queues/queues.js';
 import type { TransactionPurpose } from '../../telemetry/transaction-kinds.js';
@@ -85,7 +84,7 @@ export class DirectClaims {
         !queue.isPaused &&
         !(isLimited(queue) && this.transactions.limitWaits.mayBeFrozen(queue.id)),
     );
-    const byQueue = groupBy(due, ({ row }) => row.queueId);
+    const byQueue = Map.groupBy(due, ({ row }) => row.queueId);
     for (const longPoll of byQueue.size === 0 ? [] : this.longPolls.values()) {
       const wanted = byQueue
         .get(longPoll.queue?.id ?? 0)

@@ -1,4 +1,3 @@
-import { isNativeError } from 'node:util/types';
 import {
   AuthorizationResponseError,
   ClientError,
@@ -29,7 +28,7 @@ export const isClientRejection = (error: unknown): boolean => {
 
 /** Lists an error and its causes. In errors from `openid-client`, the last cause is the data that was rejected. */
 const chainOf = (error: unknown): unknown[] =>
-  isNativeError(error) && error.cause !== undefined ? [error, ...chainOf(error.cause)] : [error];
+  Error.isError(error) && error.cause !== undefined ? [error, ...chainOf(error.cause)] : [error];
 
 const signatureAdvice = (error: unknown): string | null => {
   const data = chainOf(error).at(-1);
@@ -57,7 +56,7 @@ const detailsOf = async (error: unknown): Promise<unknown[]> => {
   return chainOf(error).map((link) => {
     if (link instanceof Response) return `status ${link.status} from ${link.url}`;
     // The message of a SyntaxError is left out, because it quotes the text that could not be parsed.
-    if (isNativeError(link)) return link.name === 'SyntaxError' ? undefined : link.message;
+    if (Error.isError(link)) return link.name === 'SyntaxError' ? undefined : link.message;
     const issuer = memberOf(memberOf(link, 'body'), 'issuer');
     return typeof issuer === 'string' ? `the provider's issuer is ${issuer}` : undefined;
   });
@@ -81,7 +80,7 @@ const unreachableCodes = new Set(['OAUTH_TIMEOUT', 'OAUTH_ABORT', 'OAUTH_RESPONS
 const isUnreachable = (error: unknown): boolean =>
   error instanceof ClientError
     ? unreachableCodes.has(error.code ?? '') || isUnreachable(error.cause)
-    : isNativeError(error) && error.message === 'fetch failed';
+    : Error.isError(error) && error.message === 'fetch failed';
 
 const refused = (detail: string, cause: unknown): SpoolError =>
   new SpoolError('unauthenticated', detail, { cause });

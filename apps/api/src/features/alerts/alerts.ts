@@ -4,7 +4,6 @@
  */
 import type { HealthProblem, HealthProblemKind, HealthProblemSeverity } from '@spool/contracts';
 import { dyingMs } from '../../shared/attempt-summary.js';
-import { groupBy } from '../../shared/collections.js';
 
 /** The problems of all queues at one time, the most urgent first. */
 export interface Findings {
@@ -62,7 +61,7 @@ const outageFirst = (problems: readonly HealthProblem[]): HealthProblem[] =>
   problems.toSorted((left, right) => Number(isOutageOfDeaths(right)) - Number(isOutageOfDeaths(left)));
 
 const ofProblems = ({ problems: all, nowMs, lastDeathsMs }: Findings): Alert[] =>
-  [...groupBy(all, (problem) => keyOf(identityOf(problem))).values()].flatMap((problems) => {
+  [...Map.groupBy(all, (problem) => keyOf(identityOf(problem))).values()].flatMap((problems) => {
     const [first] = problems;
     if (first === undefined) return [];
     const alert = {

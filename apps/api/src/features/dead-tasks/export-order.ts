@@ -1,7 +1,6 @@
 import { batchesWithin } from '@spool/contracts';
 import { compareFirstRuns, compareTaskIds, type FirstRun } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy } from '../../shared/collections.js';
 import {
   countInThreads,
   type ExportedRange,
@@ -57,7 +56,7 @@ export class ExportOrder {
         range,
         batch.map(({ key }) => key),
       );
-      for (const [key, own] of groupBy(found, ({ threadKey }) => threadKey))
+      for (const [key, own] of Map.groupBy(found, ({ threadKey }) => threadKey))
         threads.set(key, openThreadOf(own));
     }
     return threads;

@@ -4,7 +4,6 @@ import { undoClaim } from '../../core/claim/undo-claim.js';
 import type { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { AuditContext } from '../../shared/caller.js';
-import { groupBy } from '../../shared/collections.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { findLeasesOfDequeues } from '../../store/leases/leases.js';
 import { findQueue } from '../../store/queues/queues.js';
@@ -131,7 +130,7 @@ export class NamedDequeues {
     let restMs = 0;
     // Each cancellation by an operator runs separately, because it has its own audit entry. All other cancellations in
     // a queue share one read.
-    const groups = groupBy([...this.watched.values()], ({ audit, queueId }) =>
+    const groups = Map.groupBy([...this.watched.values()], ({ audit, queueId }) =>
       audit.isAudited ? audit : queueId,
     );
     for (const ofQueue of groups.values()) {

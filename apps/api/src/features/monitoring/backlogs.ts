@@ -3,7 +3,6 @@
  * running tasks. Tasks behind a hold, a retry, an override or a task of another queue have problems of their own.
  */
 import type { HealthProblem } from '@spool/contracts';
-import { groupBy } from '../../shared/collections.js';
 import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { type Blocker, isCrowded, type StalledThread } from '../../store/monitoring/stalled-threads.js';
 import { sumOf } from './check-parts.js';
@@ -50,7 +49,7 @@ const sizeOf = (
 
 /** The backlog of each queue. */
 export const backlogsOf = ({ queues, stalls, nowMs }: ProblemFacts): Backlog[] => {
-  const byQueue = groupBy(stalls, ({ queueId }) => queueId);
+  const byQueue = Map.groupBy(stalls, ({ queueId }) => queueId);
   return queues.map((queue) => {
     const all = byQueue.get(queue.id) ?? [];
     const threads = all.filter(

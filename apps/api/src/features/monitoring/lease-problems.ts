@@ -1,7 +1,6 @@
 /** Finds lease problems: tasks that run too long, silent workers, and expired leases that Spool has not ended. */
 import { counted, type HealthProblem, type QueuePush } from '@spool/contracts';
 import { leaseMsOf } from '../../outbound/push-lease.js';
-import { groupBy } from '../../shared/collections.js';
 import { isoTime, minuteMs, secondMs } from '../../shared/time.js';
 import type { LeaseBounds, LeaseFacts } from '../../store/monitoring/long-leases.js';
 import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
@@ -73,7 +72,9 @@ const oneForEach = (
   keyOf: (one: QueueLease) => string,
   problemOf: (first: QueueLease, all: readonly QueueLease[]) => HealthProblem,
 ): HealthProblem[] =>
-  [...groupBy(leases, keyOf).values()].flatMap((all) => (all[0] === undefined ? [] : problemOf(all[0], all)));
+  [...Map.groupBy(leases, keyOf).values()].flatMap((all) =>
+    all[0] === undefined ? [] : problemOf(all[0], all),
+  );
 
 export const findSilentWorkers: Check = (facts) =>
   oneForEach(

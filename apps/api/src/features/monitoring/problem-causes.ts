@@ -9,7 +9,7 @@ import {
   type HealthProblems,
   type ProblemFold,
 } from '@spool/contracts';
-import { groupBy, indexBy } from '../../shared/collections.js';
+import { indexBy } from '../../shared/collections.js';
 import type { ProblemFacts } from '../../store/monitoring/problem-facts.js';
 import { hasOutage } from './failing-attempts.js';
 
@@ -103,7 +103,7 @@ export const withCauses = (problems: readonly HealthProblem[], facts: ProblemFac
     ({ name }) => name,
   );
   const byQueue = new Map(
-    [...groupBy(problems, ({ queue }) => queue)].map(([name, own]) => [
+    [...Map.groupBy(problems, ({ queue }) => queue)].map(([name, own]) => [
       name,
       suspectsOf(own, outages.has(name)),
     ]),
@@ -115,7 +115,7 @@ export const withCauses = (problems: readonly HealthProblem[], facts: ProblemFac
     return cause === undefined || cause === problem ? problem : rootOf(cause);
   };
   const rooted = problems.map((problem) => ({ problem, root: rootOf(problem) }));
-  const groups = groupBy(rooted, ({ root }) => root);
+  const groups = Map.groupBy(rooted, ({ root }) => root);
   return rooted.map(({ problem, root }) => {
     const folded = (groups.get(root)?.length ?? 1) - 1;
     if (folded === 0) return problem;
@@ -133,13 +133,13 @@ const deathsOf = ({ numbers }: HealthProblem): number => numbers['recentDeaths']
  * between different severities and kinds is unchanged.
  */
 const worstFirst = (problems: readonly HealthProblem[]): HealthProblem[] =>
-  [...groupBy(problems, ({ severity, kind }) => `${severity} ${kind}`).values()].flatMap((alike) =>
+  [...Map.groupBy(problems, ({ severity, kind }) => `${severity} ${kind}`).values()].flatMap((alike) =>
     alike.toSorted((left, right) => deathsOf(right) - deathsOf(left)),
   );
 
 /** Interleaves the queues' problems: each queue's worst problem, then each queue's second worst, and so on. */
 const inTurns = (problems: readonly HealthProblem[]): HealthProblem[] =>
-  [...groupBy(problems, ({ queue }) => queue).values()]
+  [...Map.groupBy(problems, ({ queue }) => queue).values()]
     .flatMap((own) => worstFirst(own).map((problem, turn) => ({ problem, turn })))
     .sort((left, right) => left.turn - right.turn)
     .map(({ problem }) => problem);

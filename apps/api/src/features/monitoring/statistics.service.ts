@@ -17,7 +17,6 @@ import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Idempotency, writeOnce } from '../../http/idempotency.js';
 import { type AuditContext, type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
-import { groupBy } from '../../shared/collections.js';
 import { Cursors, queueNameValue } from '../../shared/cursor.js';
 import { DurationSketch } from '../../shared/duration-sketch.js';
 import { SpoolError, validationFailed } from '../../shared/spool-error.js';
@@ -199,7 +198,7 @@ export const toPointResponses = (
   { fromMs, toMs, stepMs }: Steps,
   buckets: readonly StatisticsBucket[],
 ): StatisticsPoint[] => {
-  const byStep = groupBy(buckets, ({ atMs }) => Math.floor((atMs - fromMs) / stepMs));
+  const byStep = Map.groupBy(buckets, ({ atMs }) => Math.floor((atMs - fromMs) / stepMs));
   return Array.from({ length: (toMs - fromMs) / stepMs }, (_, step) =>
     toPointResponse(fromMs + step * stepMs, byStep.get(step) ?? []),
   );

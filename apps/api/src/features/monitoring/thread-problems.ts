@@ -6,7 +6,6 @@
  */
 import { counted, formatCount, type HealthProblem } from '@spool/contracts';
 import { longPauseMs, longWaitMs } from '@spool/thread-engine';
-import { groupBy } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
 import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 import {
@@ -186,11 +185,13 @@ const ofStalls = (alike: readonly StalledThread[], queue: QueueFacts, nowMs: num
 
 /** Finds stalled threads. The queue of the waiting tasks gets one problem for each cause, the oldest first. */
 export const findStalledThreads: Check = (facts) => {
-  const byQueue = groupBy(facts.stalls, ({ queueId }) => queueId);
+  const byQueue = Map.groupBy(facts.stalls, ({ queueId }) => queueId);
   return facts.queues
     .flatMap((queue) => {
       const untold = (byQueue.get(queue.id) ?? []).filter((stall) => isUntold(stall, queue, facts));
-      return [...groupBy(untold, causeOf).values()].flatMap((alike) => ofStalls(alike, queue, facts.nowMs));
+      return [...Map.groupBy(untold, causeOf).values()].flatMap((alike) =>
+        ofStalls(alike, queue, facts.nowMs),
+      );
     })
     .sort((left, right) => Date.parse(left.since) - Date.parse(right.since));
 };

@@ -19,7 +19,6 @@ import {
 } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { listedMessage } from '../../shared/attempt-summary.js';
-import { groupBy } from '../../shared/collections.js';
 import { listedCauseOf } from '../../shared/listed-cause.js';
 import { SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { readDeathErrors } from '../../store/dead-tasks/death-errors.js';
@@ -150,7 +149,7 @@ const readErrors = async (sql: Sql, groups: readonly StoredGroup[]): Promise<Map
  * counted, because the hold prevents overtaking.
  */
 const readPassing = async (sql: Sql, groups: readonly StoredGroup[], pending: readonly PendingPlace[]) => {
-  const byThread = groupBy(
+  const byThread = Map.groupBy(
     pending.filter(({ hold }) => hold !== 'own'),
     ({ threadKey }) => threadKey,
   );

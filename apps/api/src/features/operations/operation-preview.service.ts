@@ -13,7 +13,6 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { Redaction } from '../../http/redaction.js';
 import { type Caller, mayRead } from '../../shared/caller.js';
 import { hiddenError } from '../../shared/listed-cause.js';
-import { groupBy } from '../../shared/collections.js';
 import { Cursors, hexValue } from '../../shared/cursor.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { readSomeErrors } from '../../store/dead-tasks/dead-task-samples.js';
@@ -127,7 +126,7 @@ const withFinalTasks = async (
   finalTasks: readonly WaitingFinalTask[],
 ): Promise<readonly SelectedOfQueue[]> => {
   if (finalTasks.length === 0) return counted;
-  const byQueue = groupBy(finalTasks, ({ queueId }) => queueId);
+  const byQueue = Map.groupBy(finalTasks, ({ queueId }) => queueId);
   const byName = new Map(counted.map((one) => [one.queue, one]));
   for (const { id, name, isPaused } of await listQueues(sql)) {
     const tasks = byQueue.get(id);
@@ -219,7 +218,7 @@ const previewThreads = async (
   threads: readonly SelectedThread[],
 ): Promise<{ readonly threads: PreviewedThread[]; readonly lookedBackTo: string | null }> => {
   const keys = threads.map(({ key }) => key);
-  const tasks = groupBy(await selectFirstOfThreads(sql, selection, keys), ({ threadKey }) => threadKey);
+  const tasks = Map.groupBy(await selectFirstOfThreads(sql, selection, keys), ({ threadKey }) => threadKey);
   const firsts = [...tasks.values()].flatMap(([first]) => first ?? []);
   const surroundings = await readSurroundings(sql, firsts, nowMs);
   const leases = await readLeases(sql, keys);

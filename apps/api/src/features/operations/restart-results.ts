@@ -16,7 +16,7 @@ import { toTermsResponse } from '../../core/limit-causes.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { listedMessage } from '../../shared/attempt-summary.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
-import { groupBy, idsOf, indexBy } from '../../shared/collections.js';
+import { idsOf, indexBy } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
 import { readDeathCauses } from '../../store/dead-tasks/death-errors.js';
 import { readRestrictionsOfTasks } from '../../store/monitoring/overrides/overridden-tasks.js';
@@ -184,7 +184,7 @@ const withCurrentGroups = (
   groups: readonly OperationGroup[],
   followed: readonly FollowedTask[],
 ): OperationGroup[] => {
-  const byGroup = groupBy(followed, ({ group }) => group);
+  const byGroup = Map.groupBy(followed, ({ group }) => group);
   return groups.map((group) => ({
     ...group,
     current: countCurrent(group, hasEnded(operation) ? 0 : group.pending, byGroup.get(group.group) ?? []),

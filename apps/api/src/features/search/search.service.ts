@@ -20,7 +20,6 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { Redaction } from '../../http/redaction.js';
 import { toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
-import { groupBy } from '../../shared/collections.js';
 import { Cursors, idValue } from '../../shared/cursor.js';
 import { hasEndedTask } from '../../store/search/finished-by-thread.js';
 import { findQueuesOfLimitKey } from '../../store/search/limit-key-queues.js';
@@ -173,7 +172,7 @@ const findEndedThreads = async (
   queues: readonly QueueRecord[],
   live: readonly FoundThread[],
 ): Promise<FoundThread[]> => {
-  const scopes = groupBy(queues, threadScopeOf);
+  const scopes = Map.groupBy(queues, threadScopeOf);
   for (const { scopeQueueId } of live) scopes.delete(scopeQueueId);
   const found = await Promise.all(
     [...scopes].map(async ([scopeQueueId, ofScope]) => {

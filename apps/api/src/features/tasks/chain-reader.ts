@@ -3,7 +3,7 @@ import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
-import { groupBy, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import { taskNotFound } from '../../shared/spool-error.js';
 import { findWithFollowUps, readFollowUpIdsOfAll } from '../../store/tasks/follow-up-ids.js';
 import { readTasksInAnyState } from '../../store/tasks/task-views.js';
@@ -56,7 +56,7 @@ export class ChainReader {
     await this.addLater([own]);
     await this.addLater(earlier);
     const byId = [...this.steps.values()].sort((left, right) => compareTaskIds(left.id, right.id));
-    const byOrigin = groupBy(byId, ({ origin }) => origin?.id);
+    const byOrigin = Map.groupBy(byId, ({ origin }) => origin?.id);
     const after = (originId?: string): ChainStep[] =>
       (byOrigin.get(originId) ?? []).flatMap((step) => [step, ...after(step.id)]);
     return { steps: after() };

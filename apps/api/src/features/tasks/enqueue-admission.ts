@@ -13,7 +13,7 @@ import { CallsRefused, QueueSeparated } from '../../core/batching/batch-errors.j
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import { TransactionConflict } from '../../database/database-error.js';
 import { requireSharedThreads } from '../../shared/caller.js';
-import { groupBy, indexBy } from '../../shared/collections.js';
+import { indexBy } from '../../shared/collections.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
 import { readLiveCounts } from '../../store/queues/counters.js';
 import { lockDedupKeys, type StoredKeys } from '../../store/tasks/dedup-keys.js';
@@ -111,7 +111,7 @@ const refusalOf = (call: EnqueueCall, error: unknown): Refusal => {
 };
 
 const byQueue = (queues: Queues, calls: readonly EnqueueCall[]) =>
-  [...groupBy(calls, ({ queueName }) => queueName)].map(([name, ofQueue]) => {
+  [...Map.groupBy(calls, ({ queueName }) => queueName)].map(([name, ofQueue]) => {
     const queue = queues.get(name);
     if (queue === undefined) throw new Error(`Queue ${name} was not read.`);
     return { queue, calls: ofQueue, tasks: ofQueue.flatMap(({ tasks }) => tasks) };

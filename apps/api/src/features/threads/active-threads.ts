@@ -3,7 +3,7 @@ import { longPauseMs, longWaitMs, stuckOf } from '@spool/thread-engine';
 import { ProblemFactsSource, type ThreadFacts } from '../../core/problem-facts-source.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy, indexBy } from '../../shared/collections.js';
+import { indexBy } from '../../shared/collections.js';
 import { type Freshness, SharedRead } from '../../shared/shared-read.js';
 import { retriesRead } from '../../store/monitoring/blocking-retries.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
@@ -54,7 +54,7 @@ const mayHaveMoreStuck = (
   cutReady: ReadonlySet<number>,
   nowMs: number,
 ): number[] => {
-  const blocked = groupBy(retries, ({ queueId }) => queueId);
+  const blocked = Map.groupBy(retries, ({ queueId }) => queueId);
   const isCut = (queue: QueueFacts): boolean =>
     (cutReady.has(queue.id) && hasLongWait(queue, nowMs)) ||
     blocked.get(queue.id)?.length === retriesRead.threads;
@@ -75,7 +75,7 @@ const readStuckElsewhere = async (sql: Sql, { facts, threads, longTaskIds, nowMs
     sql,
     affected.map(({ id }) => id),
   );
-  const waits = groupBy(found, ({ key }) => key);
+  const waits = Map.groupBy(found, ({ key }) => key);
   const stuck = (await readThreadFronts(sql, waits.keys(), longTaskIds, nowMs)).filter(isStuck);
   return { stuck, waits, cutQueueIds };
 };
@@ -131,7 +131,7 @@ export class ActiveThreads {
     const known = [...facts.stalls, ...facts.retries, ...facts.leases].flatMap(({ thread }) =>
       thread === null ? [] : keyOf(thread),
     );
-    const stalls = [...groupBy(facts.stalls, ({ thread }) => keyOf(thread))];
+    const stalls = [...Map.groupBy(facts.stalls, ({ thread }) => keyOf(thread))];
     // Skip idle queues. The task counts in `facts` may be a few seconds old, so a queue that looks empty is still read
     // if it has workers.
     const idle = facts.queues.filter(

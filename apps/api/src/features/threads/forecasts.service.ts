@@ -12,7 +12,7 @@ import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
-import { groupBy, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import { SpoolError, threadNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
 import { selectDeadTasks } from '../../store/dead-tasks/dead-task-search.js';
@@ -138,7 +138,7 @@ const select = async (sql: Sql, request: ForecastRequest, caller: Caller): Promi
       queue: scope === 0 ? null : queue.name,
     };
   });
-  const threads = [...groupBy(members, ({ key }) => key).values()].flatMap((ofThread) =>
+  const threads = [...Map.groupBy(members, ({ key }) => key).values()].flatMap((ofThread) =>
     ofThread[0] === undefined ? [] : { ...ofThread[0], tasks: ofThread.map(({ task }) => task) },
   );
   return { tasks, threads, complete: isSearched && found.length <= most };
@@ -338,7 +338,7 @@ const playPriority = async (
   const changed = [...tasks, ...copies.flatMap(({ members }) => members)].map((task) =>
     ids.has(task.id) ? { ...task, priority } : task,
   );
-  const threads = groupBy(changed, ({ threadKey }) => threadKey);
+  const threads = Map.groupBy(changed, ({ threadKey }) => threadKey);
   const queues = await readQueues(
     snapshot.sql,
     tasks.map(({ queueId }) => queueId),

@@ -1,7 +1,6 @@
 /** Reads the first tasks of many lanes. A task costs one lookup, and a lane no SELECT of its own. */
 import { comparePositions, rankOf } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy } from '../../shared/collections.js';
 import { textOrNull } from '../sql/column-values.js';
 import { rowTable } from '../sql/key-lists.js';
 import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
@@ -107,7 +106,7 @@ const frontOf = ({ limitKey, entries, checksEnd }: LaneFront, rows: readonly Fro
 export const readFronts = async (sql: Sql, fronts: readonly LaneFront[]): Promise<Front[]> => {
   const numbered = fronts.map((front, part) => ({ front, part }));
   const reads = Array.from(
-    groupBy(numbered, ({ front }) => front.read),
+    Map.groupBy(numbered, ({ front }) => front.read),
     ([read, group]) => {
       const rows = group.flatMap(({ front, part }) => {
         const { queueId: queue, entries, priority = -1, type } = front;
@@ -134,6 +133,6 @@ export const readFronts = async (sql: Sql, fronts: readonly LaneFront[]): Promis
       return sql.rows<FrontRow>(selectFronts(depth, lookUp), [...parameters, JSON.stringify(rows)]);
     },
   );
-  const byPart = groupBy((await Promise.all(reads)).flat(), ({ part }) => part);
+  const byPart = Map.groupBy((await Promise.all(reads)).flat(), ({ part }) => part);
   return fronts.map((front, part) => frontOf(front, byPart.get(part) ?? []));
 };

@@ -1,7 +1,7 @@
 import { compareMembers, isolatedLapses, type ReservableMember, standingIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { HexBytes } from '../../database/statement-text.js';
-import { groupBy, indexBy } from '../../shared/collections.js';
+import { indexBy } from '../../shared/collections.js';
 import { sqlTime } from '../../shared/time.js';
 import { readBreakers } from './breakers.js';
 import type { Lease } from '../leases/leases.js';
@@ -73,7 +73,7 @@ export const findOthers = async (sql: Sql, searches: readonly OthersSearch[]): P
       return [place, new HexBytes(threadKey), from, from, id, id, limit];
     }),
   );
-  const byPlace = groupBy(rows, ({ place }) => Number(place));
+  const byPlace = Map.groupBy(rows, ({ place }) => Number(place));
   // UNION does not guarantee the order of rows.
   return searches.map((_, place) => (byPlace.get(place) ?? []).map(otherOf).sort(compareMembers));
 };

@@ -1,6 +1,6 @@
 import type { FirstRun } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy, indexBy } from '../../shared/collections.js';
+import { indexBy } from '../../shared/collections.js';
 import {
   type DeadTaskPosition,
   deadTaskSearch,
@@ -163,7 +163,7 @@ export const readWholeDeadTasks = async (sql: Sql, ids: readonly string[]): Prom
     readFailedAttemptsOfTasks(sql, ids),
   ]);
   const tasks = indexBy(await toRecords(sql, rows), ({ id }) => id);
-  const attempts = groupBy(failed, ({ taskId }) => taskId);
+  const attempts = Map.groupBy(failed, ({ taskId }) => taskId);
   return ids.flatMap((id) => {
     const [task, payload] = [tasks.get(id), payloads.get(id)];
     return task === undefined || payload === undefined

@@ -8,7 +8,7 @@ import {
 } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { listedMessage } from '../../shared/attempt-summary.js';
-import { groupBy, idsOf, indexBy } from '../../shared/collections.js';
+import { idsOf, indexBy } from '../../shared/collections.js';
 import { causeCodesOf } from '../../shared/fingerprint/cause-codes.js';
 import { deadTaskSearch, type DeadTaskSelection } from './dead-task-search.js';
 import { readDeathErrors } from './death-errors.js';
@@ -44,7 +44,11 @@ const commonTextOf = (alike: readonly string[]): string => {
 
 /** "Order 7 is late" and "Order 8 is late" count as one headline, but "HTTP 502" and "HTTP 503" as two. */
 const countHeadlines = (headlines: readonly string[]): HeadlineSample['headlines'] =>
-  [...groupBy(headlines, (one) => [/^\S+ · /.exec(one), causeCodesOf(one), withoutIds(one)].join()).values()]
+  [
+    ...Map.groupBy(headlines, (one) =>
+      [/^\S+ · /.exec(one), causeCodesOf(one), withoutIds(one)].join(),
+    ).values(),
+  ]
     .map((alike) => ({ headline: commonTextOf(alike), count: alike.length }))
     .sort((left, right) => right.count - left.count)
     .slice(0, maxMessages);

@@ -1,7 +1,7 @@
 import { batchesWithin } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { ListedCause, ListedError } from '../../shared/attempt-summary.js';
-import { groupBy, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import { type ErrorTraits, fingerprintOf } from '../../shared/error-fingerprint.js';
 import { listedCauseOf } from '../../shared/listed-cause.js';
 import { idList, idTable } from '../sql/key-lists.js';
@@ -91,7 +91,7 @@ export const groupsWithRootCauses = async <
   sql: Sql,
   groups: readonly Group[],
 ): Promise<(Group & ListedCause)[]> => {
-  const bySample = groupBy(groups, ({ sampleTaskId }) => sampleTaskId);
+  const bySample = Map.groupBy(groups, ({ sampleTaskId }) => sampleTaskId);
   const causes = new Map<Group, ListedCause>();
   for await (const error of readDeathErrors(sql, [...bySample.keys()]))
     for (const one of bySample.get(error.id) ?? []) causes.set(one, causeOfGroup(one.group, error));

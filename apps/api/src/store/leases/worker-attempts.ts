@@ -1,7 +1,6 @@
 /** Counts of completed and failed attempts per worker, queue and minute. */
 import { batchesWithin, workerAttemptMinutes } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy } from '../../shared/collections.js';
 import { minuteMs } from '../../shared/time.js';
 import { sortedBytes } from '../sql/key-lists.js';
 import { selectEach } from '../sql/statements.js';
@@ -115,7 +114,7 @@ export const readWorkerFacts = async (
     queueIds.map((id) => [id]),
   );
   return new Map(
-    [...groupBy(rows, (row) => row.queue_id)].map(([id, ofQueue]) => [id, ofQueue.map(factsOf)]),
+    [...Map.groupBy(rows, (row) => row.queue_id)].map(([id, ofQueue]) => [id, ofQueue.map(factsOf)]),
   );
 };
 

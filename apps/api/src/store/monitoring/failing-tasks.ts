@@ -5,7 +5,7 @@
 import { batchesWithin } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { AttemptSummary, ListedError } from '../../shared/attempt-summary.js';
-import { groupBy, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import { readLatestErrors } from '../tasks/failed-attempts.js';
 import type { PhaseCounts } from './installation-numbers.js';
 import { statisticsWidths } from './queue-stats.js';
@@ -143,7 +143,7 @@ const readLastCompletions = async (sql: Sql, queueIds: readonly number[]): Promi
     queueIds.flatMap((id) => Object.values(statisticsWidths).map((width) => [id, width])),
   );
   return new Map(
-    [...groupBy(rows, (row) => row.queue_id)].map(([id, ofQueue]) => [
+    [...Map.groupBy(rows, (row) => row.queue_id)].map(([id, ofQueue]) => [
       id,
       Math.min(...ofQueue.map((row) => row.bucket_at.getTime() + row.width_s * 1_000)),
     ]),
@@ -165,7 +165,7 @@ export const readFailingWork = async (
     rows.push(...failed);
     for (const [id, error] of await readLatestErrors(sql, idsOf(failed))) errors.set(id, error);
   }
-  const byQueue = groupBy(rows, (row) => row.queue_id);
+  const byQueue = Map.groupBy(rows, (row) => row.queue_id);
   const failing = queues.filter(({ id }) => byQueue.has(id));
   if (failing.length === 0) return new Map();
   const period = [
@@ -173,7 +173,7 @@ export const readFailingWork = async (
     statisticsWidths.fine,
     new Date(nowMs - Math.max(...periodsMs)),
   ];
-  const buckets = groupBy(await sql.rows<BucketRow>(selectBuckets, period), (row) => row.queue_id);
+  const buckets = Map.groupBy(await sql.rows<BucketRow>(selectBuckets, period), (row) => row.queue_id);
   const completions = await readLastCompletions(
     sql,
     failing.filter(({ attempts }) => attempts.lastCompletedAtMs === null).map(({ id }) => id),

@@ -1,6 +1,5 @@
 import { overdueAfterExpiryMs } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy } from '../../shared/collections.js';
 import { textOrNull } from '../sql/column-values.js';
 
 /** A lease that looks wrong: it has lasted unusually long, its worker is silent, or it expired long ago. */
@@ -94,7 +93,7 @@ export const readLongLeases = async (
   queues: readonly { readonly id: number; readonly bounds: LeaseBounds }[],
   nowMs: number,
 ): Promise<LeaseFacts[]> => {
-  const alike = groupBy(queues, ({ bounds: { heldMs, silentMs } }) => `${heldMs} ${silentMs}`);
+  const alike = Map.groupBy(queues, ({ bounds: { heldMs, silentMs } }) => `${heldMs} ${silentMs}`);
   const parts = [...alike.values()].flatMap((some) => {
     const [first] = some;
     if (first === undefined) return [];

@@ -7,7 +7,6 @@
  * keys that may have waited longest are read, up to about 2,000.
  */
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy } from '../../shared/collections.js';
 import { secondMs } from '../../shared/time.js';
 import { fromParked } from '../claim/lanes.js';
 import { fromMainLane, isDue, positionColumns } from '../claim/ready-index.js';
@@ -124,7 +123,7 @@ export const readOldestReady = async (
   queueIds: readonly number[],
 ): Promise<Map<number, number>> => {
   const found = await Promise.all([readFirsts(sql, queueIds), readLaneFronts(sql, queueIds)]);
-  const byQueue = groupBy(found.flat(), ({ queueId }) => queueId);
+  const byQueue = Map.groupBy(found.flat(), ({ queueId }) => queueId);
   const oldest = await Promise.all(
     [...byQueue].map(async ([id, firsts]) => [id, await oldestOfQueue(sql, id, firsts)] as const),
   );

@@ -6,7 +6,7 @@
 import { batchesWithin } from '@spool/contracts';
 import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy, indexBy } from '../../shared/collections.js';
+import { indexBy } from '../../shared/collections.js';
 import {
   everyPriority,
   isDue,
@@ -142,7 +142,7 @@ export const readLaneFronts = async (
   };
   const page = mostLanes.inPage + skipped.size;
   const lastOfFullPages = (lanes: readonly LaneRow[], pageOf: (row: LaneRow) => string): LaneRow[] =>
-    [...groupBy(lanes, pageOf).values()].flatMap((rows) => rows[page - 1] ?? []);
+    [...Map.groupBy(lanes, pageOf).values()].flatMap((rows) => rows[page - 1] ?? []);
 
   const first = await selectEach<LaneRow>(
     sql,
@@ -159,7 +159,7 @@ export const readLaneFronts = async (
     selectEach<LaneRow>(sql, selectLongestOpen, pages),
   ]);
   const fronts = await readUnseen([...first, ...byPriority, ...longestOpen]);
-  const byQueue = groupBy(fronts, ({ queueId }) => queueId);
+  const byQueue = Map.groupBy(fronts, ({ queueId }) => queueId);
   const open = lastOfFullPages(byPriority, (row) => `${row.queue_id} ${row.ready_priority}`).filter((row) =>
     (byQueue.get(row.queue_id) ?? []).every((task) => row.ready_at.getTime() < waitStartMsOf(task)),
   );
@@ -192,7 +192,7 @@ export const sampleParked = async (
     selectParked,
     queueIds.map((id) => [id, count]),
   );
-  const full = [...groupBy(byName, (row) => row.queue_id)].filter(([, rows]) => rows.length === count);
+  const full = [...Map.groupBy(byName, (row) => row.queue_id)].filter(([, rows]) => rows.length === count);
   const cutQueueIds = new Set(full.map(([id]) => id));
   const fronts = (await readLaneFronts(sql, [...cutQueueIds])).sort(
     (left, right) => waitStartMsOf(left) - waitStartMsOf(right),
@@ -200,7 +200,7 @@ export const sampleParked = async (
   const deeper = await selectEach<TaskRow>(
     sql,
     selectOfLane,
-    [...groupBy(fronts, ({ queueId }) => queueId)].flatMap(([id, ofQueue]) => {
+    [...Map.groupBy(fronts, ({ queueId }) => queueId)].flatMap(([id, ofQueue]) => {
       const keys = [...new Set(ofQueue.map(({ limitKey }) => limitKey))].slice(
         0,
         Math.min(mostLanes.sampledDeeply, Math.floor(count / 2)),
@@ -209,7 +209,7 @@ export const sampleParked = async (
     }),
   );
   const read = [...byName.filter((row) => !cutQueueIds.has(row.queue_id)), ...deeper].map(taskOf);
-  const firsts = [...groupBy(fronts, ({ queueId }) => queueId).values()].flatMap((some) =>
+  const firsts = [...Map.groupBy(fronts, ({ queueId }) => queueId).values()].flatMap((some) =>
     some.slice(0, count),
   );
   const tasks = [...indexBy([...firsts, ...read], ({ id }) => id).values()].sort(comparePositions);

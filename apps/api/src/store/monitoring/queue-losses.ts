@@ -1,6 +1,5 @@
 /** Reads statistics on work that a queue did not do: expired tasks and refused enqueues. */
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy } from '../../shared/collections.js';
 import { hourMs, secondMs } from '../../shared/time.js';
 import type { QueueNumbers } from './installation-numbers.js';
 import { fineStatisticsKeptMs, statisticsWidths } from './queue-stats.js';
@@ -73,7 +72,7 @@ export const readFillings = async (
     selectSizes,
     near.map(({ id }) => [id, statisticsWidths.fine]),
   );
-  const byQueue = groupBy(rows, (row) => row.queue_id);
+  const byQueue = Map.groupBy(rows, (row) => row.queue_id);
   return new Map(
     near.map(({ id, live, maxLive }) => {
       const sizes = byQueue.get(id) ?? [];

@@ -2,7 +2,7 @@
 import { batchesWithin } from '@spool/contracts';
 import { longWaitMs } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy, indexBy } from '../../shared/collections.js';
+import { indexBy } from '../../shared/collections.js';
 import { minuteMs } from '../../shared/time.js';
 import type { BlockingRetry } from './blocking-retries.js';
 import type { QueueNumbers } from './installation-numbers.js';
@@ -259,7 +259,10 @@ const blockerOf = (row: FrontRow, { queues, longTaskIds, restrictions, nowMs }: 
  */
 const longestOfEachCause = (stalls: readonly StalledThread[]): string[] => {
   const sorted = stalls.toSorted((left, right) => left.dueAtMs - right.dueAtMs);
-  const alike = groupBy(sorted, ({ queueId, blocker }) => `${queueId} ${blocker.queueId} ${blocker.state}`);
+  const alike = Map.groupBy(
+    sorted,
+    ({ queueId, blocker }) => `${queueId} ${blocker.queueId} ${blocker.state}`,
+  );
   return [...alike.values()].flatMap((some) => some.slice(0, most.threads).map(({ taskId }) => taskId));
 };
 
@@ -269,7 +272,7 @@ export const readStalledThreads = async (
   known: Known,
   walk: WaitingWalk,
 ): Promise<StalledThread[]> => {
-  const members = groupBy(await readOverdue(sql, known, walk), keyOf);
+  const members = Map.groupBy(await readOverdue(sql, known, walk), keyOf);
   const fronts: FrontRow[] = [];
   for (const keys of batchesWithin(members.keys(), keysAtOnce, () => 1))
     fronts.push(...(await sql.rows<FrontRow>(selectFronts, [keyValues(keys)])));
@@ -285,7 +288,7 @@ export const readStalledThreads = async (
     const currentId = row.held_at === null ? row.front_task_id : row.running_id;
     const waiting = (members.get(keyOf(row)) ?? []).filter(({ id }) => id !== currentId);
     const thread = { id: row.thread_id.toString('utf8'), scopeQueueId: row.scope_queue_id };
-    return [...groupBy(waiting, (member) => member.queue_id)].flatMap(([queueId, ofQueue]) => {
+    return [...Map.groupBy(waiting, (member) => member.queue_id)].flatMap(([queueId, ofQueue]) => {
       const [first] = ofQueue;
       if (first === undefined || blocker === null) return [];
       const dueAtMs = first.since.getTime();

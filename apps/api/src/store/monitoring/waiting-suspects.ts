@@ -4,7 +4,7 @@
  */
 import { comparePositions, roomAfter, type SuspectRoom, waitingSuspects } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy, idsOf } from '../../shared/collections.js';
+import { idsOf } from '../../shared/collections.js';
 import { fromFirstReady, positionColumns, positionOf, type PositionRow } from '../claim/ready-index.js';
 import { idValues } from '../sql/key-lists.js';
 import { isSuspect, pushHolderOf, pushWorkerPrefix, runsIsolated } from '../claim/suspects.js';
@@ -65,7 +65,7 @@ const suspectOf = ({
 /** The suspects among these ready tasks, in the same order. */
 const readSuspects = async (sql: Sql, ids: readonly string[]): Promise<ReadySuspect[]> => {
   const rows = ids.length === 0 ? [] : await sql.rows<SuspectRow>(selectById, [idValues(ids)]);
-  const byId = groupBy(rows.flatMap(suspectOf), ({ id }) => id);
+  const byId = Map.groupBy(rows.flatMap(suspectOf), ({ id }) => id);
   return ids.flatMap((id) => byId.get(id) ?? []);
 };
 
@@ -92,7 +92,7 @@ export const findFirstUnsuspected = async (
     sampleParked(sql, [queueId], most.ready + count),
   ]);
   const suspects = new Set(idsOf(await readSuspects(sql, idsOf(tasks))));
-  const behind = [...groupBy(tasks, ({ limitKey }) => limitKey).values()]
+  const behind = [...Map.groupBy(tasks, ({ limitKey }) => limitKey).values()]
     .filter((ofKey) => ofKey.some(({ id }) => suspects.has(id)))
     .flatMap((ofKey) => ofKey.filter(({ id }) => !suspects.has(id)).slice(0, count));
   return [...main, ...behind];

@@ -1,7 +1,6 @@
 import type { RunOutcome, ScheduleConfiguration } from '@spool/contracts';
 import { AfterLoad, Column, Entity, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy } from '../../shared/collections.js';
 import { sqlTime, sqlTimeOrNull } from '../../shared/time.js';
 import {
   EntityRows,
@@ -420,7 +419,7 @@ export const readLatestRuns = async (
   if (numbers.length === 0) return new Map();
   const rows = await sql.rows<Row>(selectRunsByNumber, [JSON.stringify(numbers)]);
   const runs = rows.map(runRows.entityOf).sort((left, right) => right.dueAtMs - left.dueAtMs);
-  return groupBy(runs, ({ scheduleId }) => scheduleId);
+  return Map.groupBy(runs, ({ scheduleId }) => scheduleId);
 };
 
 /** The latest time that a DATETIME column can hold. */

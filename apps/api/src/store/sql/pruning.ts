@@ -1,6 +1,5 @@
 /** Lets several replicas delete the old rows of one table at once. */
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy } from '../../shared/collections.js';
 import { deletionOfExpired, keysInQueues } from './deletions.js';
 import { idValues } from './key-lists.js';
 import type { Prepared } from './statements.js';
@@ -87,7 +86,7 @@ export const pruningByExpiry = (
   return async (sql, limit) => {
     const rows = await lockOldest<ExpiredKey, ExpiredRow>(sql, [selectExpired, []], byKeys, limit);
     await renew?.(sql, rows);
-    for (const [queueId, expired] of groupBy(rows, (row) => row.queue_id))
+    for (const [queueId, expired] of Map.groupBy(rows, (row) => row.queue_id))
       await sql.change(
         ...deleteExpired(
           queueId,

@@ -5,7 +5,6 @@
 import type { TaskState } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy } from '../../shared/collections.js';
 import { finishedState } from '../tasks/finished-tasks.js';
 import { msOrNull, textOrNull } from '../sql/column-values.js';
 import { selectEach } from '../sql/statements.js';
@@ -69,7 +68,7 @@ const sortedByThread = (
   timeOf: (task: StripRecord) => number,
 ): Map<string, StripRecord[]> =>
   new Map(
-    [...groupBy(entries, ([key]) => key)].map(([key, own]) => [
+    [...Map.groupBy(entries, ([key]) => key)].map(([key, own]) => [
       key,
       own
         .map(([, task]) => task)

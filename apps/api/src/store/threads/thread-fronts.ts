@@ -5,7 +5,6 @@
 import { batchesWithin } from '@spool/contracts';
 import { type FrontState, stuckOf, type ThreadState } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { groupBy } from '../../shared/collections.js';
 import { hourMs } from '../../shared/time.js';
 import { finishedState } from '../tasks/finished-tasks.js';
 import { sampleParked } from '../monitoring/parked-tasks.js';
@@ -170,7 +169,7 @@ const sampleQueues = async (
     select,
     queueIds.map((id) => [id, share]),
   );
-  const full = [...groupBy(rows, (row) => row.queue_id)].filter(([, some]) => some.length === share);
+  const full = [...Map.groupBy(rows, (row) => row.queue_id)].filter(([, some]) => some.length === share);
   return {
     found: rows.flatMap(({ thread_key: key, queue_id: queueId }) =>
       key === null ? [] : { key: key.toString('hex'), queueId },

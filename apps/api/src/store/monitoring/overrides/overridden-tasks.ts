@@ -6,7 +6,7 @@
 import { batchesWithin } from '@spool/contracts';
 import { allowanceOf, compareTaskIds, exceedsPerKey, overrideAt } from '@spool/thread-engine';
 import type { Sql } from '../../../database/pipelined-session.js';
-import { groupBy, indexBy } from '../../../shared/collections.js';
+import { indexBy } from '../../../shared/collections.js';
 import {
   everyPriority,
   inMainLane as isInMainLane,
@@ -119,7 +119,7 @@ const readGroups = async (sql: Sql, select: string, values: readonly unknown[][]
 
 /** The database groups the tasks of a small queue, so that a replica fetches a few rows in place of thousands. */
 const readWholeMainLane = async (sql: Sql, queueId: number, { keys }: Restricted): Promise<MainLane> => {
-  const groups = groupBy(await readGroups(sql, selectWholeMainLane, [[queueId]]), (group) =>
+  const groups = Map.groupBy(await readGroups(sql, selectWholeMainLane, [[queueId]]), (group) =>
     keys.has(keyOf(group)),
   );
   return {
@@ -145,7 +145,7 @@ const countRestricted = async (
   const seen = countOf(inMainLane) + Number(parked?.tasks ?? 0);
   if (seen < pageRows && !endsInBacklog) return { count: seen, isEstimate: false };
   // The unread tasks of a limited key may well have room, unless the key is known to have a backlog.
-  const byKey = groupBy(inMainLane, keyOf);
+  const byKey = Map.groupBy(inMainLane, keyOf);
   const withBacklog = [...restricted.keys].filter(
     ([key, one]) =>
       one.isPause || one.laneSinceMs !== undefined || hasBacklog(one, countOf(byKey.get(key) ?? [])),
@@ -169,7 +169,7 @@ const readSplit = async (sql: Sql, queue: QueueRecord, ready: number) => {
     selectOtherParked,
     priorities.map((priority) => [queue.id, priority, ...restricted.values]),
   );
-  const inMainLane = groupBy(main.restricted, keyOf);
+  const inMainLane = Map.groupBy(main.restricted, keyOf);
   const sinceMsByLane = new Map<string, number>();
   for (const [key, { laneSinceMs }] of restricted.keys)
     if (laneSinceMs !== undefined) sinceMsByLane.set(key, laneSinceMs);
@@ -231,7 +231,7 @@ const readWaitStarts = async (
     const keys = paused.slice(at, at + most.pausedLanesAtOnce).map(([key]) => key);
     const sample = Math.min(most.inPausedLane, Math.floor(most.inLanes / paused.length));
     const values = keys.map((key) => [queueId, Buffer.from(key, 'utf8'), sample]);
-    const fronts = groupBy(await readGroups(sql, selectLaneFront, values), keyOf);
+    const fronts = Map.groupBy(await readGroups(sql, selectLaneFront, values), keyOf);
     for (const key of keys) {
       const rows = [...(inMainLane.get(key) ?? []), ...(fronts.get(key) ?? [])];
       if (rows.length === 0) starts.delete(key);
@@ -275,7 +275,7 @@ const readLimitedKeys = async (
     ),
   ]);
   const [frontsByKey, countsByKey] = [
-    groupBy(fronts, keyOf),
+    Map.groupBy(fronts, keyOf),
     new Map(counts.map(({ lane, tasks }) => [textOrNull(lane), Number(tasks)])),
   ];
   const keys = new Map<string, LimitedKey>();
@@ -399,10 +399,10 @@ export const readRestrictionsOfTasks = async (
     const rows = await sql.rows<{ id: string; queue_id: number; limit_key: Buffer }>(selectKeysOfTasks, [
       idValues(some),
     ]);
-    for (const [queueId, ofQueue] of groupBy(rows, (row) => row.queue_id)) {
+    for (const [queueId, ofQueue] of Map.groupBy(rows, (row) => row.queue_id)) {
       const queue = overridden.get(queueId);
       if (queue === undefined) continue;
-      const byKey = groupBy(ofQueue, (row) => row.limit_key.toString('utf8'));
+      const byKey = Map.groupBy(ofQueue, (row) => row.limit_key.toString('utf8'));
       const [stored = []] = await readOverrides(sql, [{ queueId, limitKeys: [...byKey.keys()] }]);
       for (const restriction of stored.flatMap((one) => restrictionOf(one, queue)))
         for (const { id } of byKey.get(restriction.limitKey) ?? []) found.set(id, restriction);

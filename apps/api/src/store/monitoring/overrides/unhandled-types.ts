@@ -1,6 +1,5 @@
 import type { UnhandledType } from '@spool/contracts';
 import type { Sql } from '../../../database/pipelined-session.js';
-import { groupBy } from '../../../shared/collections.js';
 import { readRequestedTypes, readUnhandledTypes } from '../../leases/workers.js';
 import type { QueueRecord } from '../../queues/queues.js';
 import { readOfOtherTypes } from './ready-sample.js';
@@ -20,7 +19,7 @@ export const findTypesWithoutWorker = async (sql: Sql, queue: QueueRecord): Prom
   if (typeof requested === 'string' || restricted.keys.size === 0) return atFront;
   const counts = new Map(atFront.map(({ type, ready }) => [type, ready]));
   const behind = await readOfOtherTypes(sql, queue.id, requested, { restricted, limitedKeys: [] });
-  for (const [type, tasks] of groupBy(behind, (task) => task.type))
+  for (const [type, tasks] of Map.groupBy(behind, (task) => task.type))
     counts.set(type, Math.max(tasks.length, counts.get(type) ?? 0));
   return [...counts]
     .map(([type, ready]) => ({ type, ready }))
