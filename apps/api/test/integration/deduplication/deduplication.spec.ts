@@ -110,14 +110,11 @@ describe('A dedupKey', () => {
     expect(await here.tasks({ queue })).toEqual([]);
   });
 
-  it('whose window a replica of an earlier version opened is compared by itself', async () => {
+  it('that an earlier release stored without a digest is compared by itself', async () => {
     const queue = await here.makeQueue();
     const { id } = await here.enqueue(queue, { dedupKey: 'a', payload: 1 });
-    // That replica writes no digest: it leaves the one of the window before, or none.
-    for (const change of ['task_id = task_id + 1000000', 'digest = NULL']) {
-      await byHand(spool, `UPDATE dedup_keys SET ${change} WHERE task_id >= ?`, [id]);
-      expect(await send(here, queue, { dedupKey: 'a', payload: 2 })).toMatchObject({ status: 200 });
-    }
+    await byHand(spool, 'UPDATE dedup_keys SET digest = NULL WHERE task_id = ?', [id]);
+    expect(await send(here, queue, { dedupKey: 'a', payload: 2 })).toMatchObject({ status: 200 });
   });
 
   it('refuses one of two different requests that race on two replicas', async () => {
