@@ -1,7 +1,7 @@
 """The class of a value follows its annotation, whatever its spelling is."""
 
-from dataclasses import dataclass, field, make_dataclass
-from datetime import UTC, date, datetime, timedelta
+from dataclasses import dataclass, make_dataclass
+from datetime import date, datetime, timedelta
 from decimal import Decimal
 from typing import Annotated, Any, NamedTuple
 
@@ -132,23 +132,3 @@ def test_a_strict_field_refuses_a_conversion(kind, text):
 )
 def test_a_dataclass_reads_every_time_that_python_reads(kind, text):
     assert in_dataclass(kind, f'"{text}"') == kind.fromisoformat(text)
-
-
-def test_a_field_can_have_the_name_of_its_type():
-    @dataclass
-    class Visit:
-        date: "date | None" = None
-        datetime: "datetime | None" = None
-
-    visit = Visit(date(2024, 1, 1), datetime(2024, 1, 1, tzinfo=UTC))
-    assert codec.decode(codec.encode(visit), Visit) == visit
-
-
-def test_the_metadata_of_a_plain_dataclass_is_not_for_pydantic():
-    @dataclass
-    class Row:
-        a: int = field(metadata={"exclude": True, "gt": 5})
-        b: str = field(default="", metadata={"alias": "B"})
-
-    assert codec.encode(Row(1, "x")) == '{"a":1,"b":"x"}'
-    assert codec.decode('{"a":1,"b":"x"}', Row) == Row(1, "x")

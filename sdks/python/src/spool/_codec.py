@@ -63,8 +63,9 @@ class JsonCodec:
       validator that runs before its field sees a number in the same class.
     - Outside pydantic's models, a string stays a string in a union with `str`, such as `datetime |
       str`.
-    - The `metadata` of a plain dataclass's fields is ignored, so put pydantic's settings in
-      `Annotated`.
+    - A plain dataclass is refused with TypeError if the `metadata` of a field has a setting of
+      pydantic's `Field`, such as `alias`, `exclude` or `max_length`. Put those in `Annotated`.
+      Other keys are ignored, and so are notes such as `title` and `description`.
     - A dataclass's field with `init=False` has its stored value, whatever `__post_init__` sets. It
       keeps the computed value only if the JSON lacks it. Pydantic does not write such a field if it
       has no default, and its class has a serializer or is part of a model.

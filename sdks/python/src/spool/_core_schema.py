@@ -1,27 +1,26 @@
 """Gets pydantic's schema of an annotation, and visits its nodes."""
 
-import threading
 from collections.abc import Callable, Iterator
-from contextlib import suppress
-from copy import copy
 from functools import lru_cache, wraps
-from types import GenericAlias, SimpleNamespace
-from typing import cast, get_type_hints
+from types import GenericAlias
+from typing import cast
 
 from pydantic import ConfigDict, PydanticUndefinedAnnotation, TypeAdapter
-from pydantic._internal import _generate_schema
+from pydantic_core import PydanticSerializationError, SchemaError
 
 from ._annotations import name_of
+from ._dataclasses import resolve_hidden_types
 from ._types import T
 
 Schema = dict[str, object]
 
 # These members hold the user's values, which can look like schemas.
 _NO_SCHEMAS = ("default", "metadata", "config", "expected", "members", "custom_error_context")
-_building = threading.RLock()
-# The title tells the classes that inherit this config from those which have their own.
-_CONFIG = ConfigDict(title="spool", arbitrary_types_allowed=True)
-_collect_fields = vars(_generate_schema)["collect_dataclass_fields"]
+_CONFIG = ConfigDict(arbitrary_types_allowed=True)
+_UNHANDLED = (
+    *(PydanticUndefinedAnnotation, PydanticSerializationError, SchemaError),
+    *(RuntimeError, TypeError, AttributeError),
+)
 
 
 def is_model(kind: object) -> bool:
@@ -46,37 +45,13 @@ def per_annotation(build: Callable[[object], T]) -> Callable[[object], T]:
 
 def schema_of(annotation: object) -> Schema:
     """The schema of a list of the annotation, because a dataclass itself takes no config."""
-    with _building:
-        before = vars(_generate_schema)["collect_dataclass_fields"]
-        vars(_generate_schema)["collect_dataclass_fields"] = _dataclass_fields
-        try:
-            items = cast(type[object], GenericAlias(list, (annotation,)))
-            adapter = TypeAdapter(items, config=_CONFIG)
-            adapter.rebuild(_types_namespace={})
-        except (PydanticUndefinedAnnotation, RuntimeError, TypeError, AttributeError) as error:
-            raise TypeError(f"Pydantic cannot handle {name_of(annotation)}: {error}") from error
-        finally:
-            vars(_generate_schema)["collect_dataclass_fields"] = before
+    resolve_hidden_types(annotation)
+    try:
+        adapter = TypeAdapter(cast(type[object], GenericAlias(list, (annotation,))), config=_CONFIG)
+        adapter.rebuild(_types_namespace={})
+    except _UNHANDLED as error:
+        raise TypeError(f"Pydantic cannot handle {name_of(annotation)}: {error}") from error
     return cast(Schema, adapter.core_schema)
-
-
-def _dataclass_fields(kind: type, **options: object) -> object:
-    """Shows pydantic the fields of a plain dataclass with their types resolved, and no metadata.
-
-    Pydantic would take the default of `date: date | None = None` for the type, and the metadata
-    of another library for its own settings.
-    """
-    if getattr(options["config_wrapper"], "title", None) != _CONFIG["title"]:
-        return _collect_fields(kind, **options)
-    hints = {}
-    # Pydantic finds more names, such as that of a local class which contains itself.
-    with suppress(NameError, TypeError):
-        hints = get_type_hints(kind, include_extras=True)
-    fields = {name: copy(each) for name, each in getattr(kind, "__dataclass_fields__", {}).items()}
-    for name, field in fields.items():
-        field.type, field.metadata = hints.get(name, field.type), {}
-    stand_in = SimpleNamespace(__mro__=kind.__mro__, __dataclass_fields__=fields)
-    return _collect_fields(stand_in, **options)
 
 
 def child(schema: Schema, name: str) -> Schema:
@@ -85,7 +60,7 @@ def child(schema: Schema, name: str) -> Schema:
 
 def fields_of(schema: Schema) -> dict[str, Schema]:
     """The fields of a model, a TypedDict, a dataclass or a NamedTuple, by their names."""
-    fields = schema.get("fields") or schema.get("arguments_schema") or {}
+    fields = schema.get("fields") or {}
     if isinstance(fields, dict):
         return fields
     return {str(each["name"]): each for each in cast(list[Schema], fields)}

@@ -61,7 +61,7 @@ class TaskDefinition(Generic[P]):
         """Returns a task to enqueue. The options are those of `NewTask`.
 
         With the default codec, the enqueue raises TypeError if a member of a union would arrive as
-        another of its classes.
+        another of its classes, or if `JsonCodec` refuses the `metadata` of a dataclass.
         """
         kind = get_origin(self.payload_type) or self.payload_type
         # An instance of a generic model need not have the class with the arguments.

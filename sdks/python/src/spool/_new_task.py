@@ -10,9 +10,13 @@ from typing import Literal
 from . import _checks, _traces
 from ._checks import DAY
 from ._codec import Codec, JsonCodec, encode_checked
+from ._core_schema import per_annotation
+from ._dataclasses import refuse_settings
 from ._json import present
 from ._types import Duration, T
 from ._unions import require_same_classes
+
+_refuse_settings = per_annotation(refuse_settings)
 
 
 @dataclass(frozen=True)
@@ -110,6 +114,7 @@ def encode_task(task: NewTask, codec: Codec) -> dict[str, object]:
     options = _options(_checks.instance("A task", task, NewTask))
     payload = encode_checked(codec, "payload", task.payload, _checks.PAYLOAD_BYTES, declared)
     if declared is not object and type(codec) is JsonCodec:
+        _refuse_settings(declared)
         require_same_classes(task.payload, payload.text, declared)
     return options | present(traceparent=task.traceparent or _traces.current(), payload=payload)
 

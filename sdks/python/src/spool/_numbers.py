@@ -11,7 +11,7 @@ from typing import cast
 from ._core_schema import Schema, child, children, fields_of, paths_of
 from ._json import with_floats
 
-_INNER = ("schema", "json_schema", "lax_schema", "arguments_schema")
+_INNER = ("schema", "json_schema", "lax_schema")
 
 
 class Position:
@@ -77,7 +77,7 @@ class Position:
             inner = list(children({"schema": child(schema, "serialization").get("schema")}))
         else:
             inner = list(children({name: schema.get(name) for name in _INNER}))[:1]
-        if kind == "arguments" or not inner:
+        if not inner:
             return [schema]
         return [each for part in inner for each in self._unwrapped(part)]
 
@@ -85,7 +85,7 @@ class Position:
 def _members_of(schema: Schema) -> Iterator[tuple[object, Schema]]:
     """The schemas inside an object or an array. The key None stands for any name or index."""
     for index, (name, field) in enumerate(fields_of(schema).items()):
-        if schema["type"] in ("arguments", "named-tuple"):
+        if schema["type"] == "named-tuple":
             yield index, child(field, "schema")
         names: list[list[object]] = [[name], [field.get("serialization_alias", name)]]
         for first, *rest in paths_of(name, field) + names:

@@ -29,6 +29,7 @@ from ._core_schema import (
     schema_of,
     with_children,
 )
+from ._dataclasses import refuse_settings
 from ._json import with_floats
 from ._non_init_fields import with_non_init_fields
 from ._numbers import Position, with_decimals
@@ -119,6 +120,7 @@ def _exact(text: str) -> float | Decimal:
 
 @per_annotation
 def _validator(annotation: object) -> SchemaValidator:
+    refuse_settings(annotation)
     original = _with_extras(schema_of(annotation))
     shared = cast(list[Schema], original.get("definitions", []))
     context = _Context({each["ref"]: each for each in shared}, _contains(original, "union"))

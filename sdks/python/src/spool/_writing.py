@@ -26,10 +26,10 @@ from ._core_schema import (
     children,
     is_model,
     per_annotation,
-    ref_of,
     schema_of,
     with_children,
 )
+from ._dataclasses import refuse_settings
 
 _Dump = Callable[[object], object]
 
@@ -103,6 +103,7 @@ def _refuse(value: object) -> object:
 @per_annotation
 def _dump_of_class(kind: object) -> _Dump | None:
     if is_model(kind) or hasattr(kind, "__get_pydantic_core_schema__"):
+        refuse_settings(kind)
         return _dumper(schema_of(kind), keeps_subclasses=False)
     return _dump_of(kind) if dataclasses.is_dataclass(kind) or hasattr(kind, "_fields") else None
 
@@ -113,9 +114,14 @@ def _dump_of(annotation: object) -> _Dump | None:
     try:
         schema = schema_of(annotation)
     except TypeError:
+        # If metadata is the cause, the class may have a serializer that must not be skipped.
+        refuse_settings(annotation)
         # A producer need not be able to resolve the names in an annotation.
         return None
-    return _dumper(schema, keeps_subclasses=True) if _has_serializer(schema) else None
+    if not _has_serializer(schema):
+        return None
+    refuse_settings(annotation)
+    return _dumper(schema, keeps_subclasses=True)
 
 
 def _has_serializer(schema: Schema) -> bool:
@@ -133,7 +139,6 @@ def _has_serializer(schema: Schema) -> bool:
 
 
 def _dumper(schema: Schema, keeps_subclasses: bool) -> _Dump:
-    schema = _with_tuples(schema)
     as_json, as_python = (
         partial(serializer.to_python, by_alias=True, round_trip=True, warnings=False)
         for serializer in (
@@ -152,16 +157,6 @@ def _dumper(schema: Schema, keeps_subclasses: bool) -> _Dump:
         return _restore(written[0], as_python([value])[0])
 
     return dump
-
-
-def _with_tuples(original: Schema) -> Schema:
-    """Pydantic 2.13 applies the validators of a NamedTuple's fields, but not their serializers."""
-    schema = with_children(original, _with_tuples)
-    if schema["type"] != "call" or "serialization" in schema:
-        return schema
-    fields = cast(list[Schema], child(schema, "arguments_schema")["arguments_schema"])
-    items = [field["schema"] for field in fields]
-    return {"type": "tuple", "items_schema": items} | ref_of(schema)
 
 
 def _revealing(original: Schema, keeps_subclasses: bool) -> Schema:

@@ -8,6 +8,7 @@ from typing import cast, get_args, get_origin, get_type_hints
 
 from .. import _annotations, _checks
 from .._codec import Codec, JsonCodec
+from .._dataclasses import refuse_settings
 from .._reading import check_readable
 from .._task import Task, TaskView
 from .._types import T
@@ -124,13 +125,15 @@ class Route:
                 )
 
     def check(self, codec: Codec) -> None:
-        """Only logs a payload that cannot be read, because the other handlers can work."""
+        """Only logs a class that pydantic cannot handle, because the other handlers can work."""
         self.check_middleware()
         annotation = self.annotation
+        # Another codec may know more classes.
+        if type(codec).decode is not JsonCodec.decode:
+            return
+        refuse_settings(annotation)
         try:
-            # Another codec may know more classes.
-            if type(codec).decode is JsonCodec.decode:
-                check_readable(annotation)
+            check_readable(annotation)
         except TypeError as error:
             logger.error(
                 "The handler %s cannot read its payload, so its tasks will fail and be retried. %s",
