@@ -58,7 +58,8 @@ def structure_breaks(released: Member, current: Member) -> Iterator[str]:
 def bases_of(owner: griffe.Class) -> set[str]:
     """The names of all ancestors, without their modules."""
     bases = [base for one in [owner, *owner.mro()] for base in one.bases]
-    return {str(base).partition("[")[0].rpartition(".")[2] for base in bases}
+    names = {str(base).partition("[")[0].rpartition(".")[2] for base in bases}
+    return names | {"Generic"} if owner.type_parameters else names
 
 
 def class_breaks(before: griffe.Class, after: griffe.Class, hidden: set[str]) -> Iterator[str]:

@@ -15,12 +15,13 @@ from ._json import Fields, Raw, present, with_floats, write, write_parsed
 from ._producer import Producer
 from ._schedule import Schedule, encode_schedule
 from ._stored_task import TaskDetail, TaskSummary
-from ._types import T
 
 _PAGE_ITEMS = 100
 
 
-async def get_task(producer: Producer, task_id: str, result_type: type[T] | None) -> TaskDetail[T]:
+async def get_task[T](
+    producer: Producer, task_id: str, result_type: type[T] | None
+) -> TaskDetail[T]:
     task = await producer.repeat(Call(f"tasks/{_checks.task_id(task_id)}", None, _task, "GET"))
     return TaskDetail(task, producer.codec, result_type or object)
 
@@ -146,7 +147,7 @@ def any_call(
     )
 
 
-async def request(producer: Producer, call: Call[object], response_type: type[T] | None) -> T:
+async def request[T](producer: Producer, call: Call[object], response_type: type[T] | None) -> T:
     try:
         response = await producer.repeat(call)
     except SpoolError as failure:

@@ -4,7 +4,7 @@ import math
 import re
 from datetime import UTC, datetime, timedelta
 
-from ._types import Duration, T
+from ._types import Duration
 
 PAYLOAD_BYTES = 262_144
 RESULT_BYTES = 65_535
@@ -19,7 +19,7 @@ _EARLIEST = datetime(1970, 1, 1, tzinfo=UTC)
 _LATEST = datetime.max.replace(tzinfo=UTC)
 
 
-def instance(name: str, value: object, kind: type[T]) -> T:
+def instance[T](name: str, value: object, kind: type[T]) -> T:
     if not isinstance(value, kind) or (kind is int and isinstance(value, bool)):
         raise TypeError(f"{name} must be {kind.__name__}, not {type(value).__name__}.")
     return value

@@ -15,7 +15,7 @@ from ._producer import Enqueued, EnqueuedJoin, Producer
 from ._schedule import Schedule
 from ._stored_task import TaskDetail, TaskSummary
 from ._transport import AsyncTransport, BlockingTransport, Transport, run_blocking
-from ._types import Duration, T
+from ._types import Duration
 
 
 class BaseClient:
@@ -97,7 +97,7 @@ class Client(BaseClient):
             self._producer.enqueue_join(queue, tasks, final, final_queue, name, wait_for_dead)
         )
 
-    def enqueue_and_wait(
+    def enqueue_and_wait[T = object](
         self, queue: str, task: NewTask, result_type: type[T] | None = None, *, timeout: Duration
     ) -> T:
         """Enqueues a task, and then waits as `wait_for` does.
@@ -106,7 +106,9 @@ class Client(BaseClient):
         """
         return run_blocking(self._producer.enqueue_and_wait(queue, task, result_type, timeout))
 
-    def wait_for(self, task_id: str, result_type: type[T] | None = None, *, timeout: Duration) -> T:
+    def wait_for[T = object](
+        self, task_id: str, result_type: type[T] | None = None, *, timeout: Duration
+    ) -> T:
         """Waits for the result of a task, also through an outage. The key needs the scope `read`.
 
         To wait again after a timeout, pass the `task_id` of the error to this method.
@@ -119,7 +121,9 @@ class Client(BaseClient):
         """
         return run_blocking(self._producer.wait_for(task_id, result_type, timeout))
 
-    def get_task(self, task_id: str, result_type: type[T] | None = None) -> TaskDetail[T]:
+    def get_task[T = object](
+        self, task_id: str, result_type: type[T] | None = None
+    ) -> TaskDetail[T]:
         """Reads a task with its state, progress and result.
 
         Raises `task_not_found` if the task was deleted or has passed its retention.
@@ -191,7 +195,7 @@ class Client(BaseClient):
         """Creates missing queues and schedules, and changes only the named settings of others."""
         run_blocking(apply(self._producer, declarations))
 
-    def request(
+    def request[T = object](
         self,
         method: str,
         path: str,
@@ -263,19 +267,21 @@ class AsyncClient(BaseClient):
             queue, tasks, final, final_queue, name, wait_for_dead
         )
 
-    async def enqueue_and_wait(
+    async def enqueue_and_wait[T = object](
         self, queue: str, task: NewTask, result_type: type[T] | None = None, *, timeout: Duration
     ) -> T:
         """Enqueues a task, and waits for its result. See `Client.enqueue_and_wait`."""
         return await self._producer.enqueue_and_wait(queue, task, result_type, timeout)
 
-    async def wait_for(
+    async def wait_for[T = object](
         self, task_id: str, result_type: type[T] | None = None, *, timeout: Duration
     ) -> T:
         """Waits for the result of a task. See `Client.wait_for`."""
         return await self._producer.wait_for(task_id, result_type, timeout)
 
-    async def get_task(self, task_id: str, result_type: type[T] | None = None) -> TaskDetail[T]:
+    async def get_task[T = object](
+        self, task_id: str, result_type: type[T] | None = None
+    ) -> TaskDetail[T]:
         """Reads a task with its state, progress and result. See `Client.get_task`."""
         return await _calls.get_task(self._producer, task_id, result_type)
 
@@ -317,7 +323,7 @@ class AsyncClient(BaseClient):
         """Creates missing queues and schedules, and changes only the named settings of others."""
         await apply(self._producer, declarations)
 
-    async def request(
+    async def request[T = object](
         self,
         method: str,
         path: str,

@@ -10,7 +10,6 @@ from pydantic_core import PydanticSerializationError, SchemaError
 
 from ._annotations import name_of
 from ._dataclasses import resolve_hidden_types
-from ._types import T
 
 Schema = dict[str, object]
 
@@ -27,7 +26,7 @@ def is_model(kind: object) -> bool:
     return hasattr(kind, "__pydantic_validator__")
 
 
-def per_annotation(build: Callable[[object], T]) -> Callable[[object], T]:
+def per_annotation[T](build: Callable[[object], T]) -> Callable[[object], T]:
     """Like `lru_cache`, but also for annotations whose metadata has no hash."""
     # Unions are equal whatever their order is, but pydantic prefers the first member.
     cached = lru_cache(maxsize=1024)(lambda annotation, order: build(annotation))

@@ -11,6 +11,7 @@ from ._core_schema import is_model
 from ._new_task import Backoff, NewTask
 from ._types import Duration
 
+# Inference would make it contravariant, and so accept a handler that needs a subclass.
 P = TypeVar("P")
 
 
@@ -42,7 +43,7 @@ class DefinedTask(NewTask):
     payload_type: object = field(repr=False)
 
 
-class TaskDefinition(Generic[P]):
+class TaskDefinition(Generic[P]):  # noqa: UP046
     """The queue, type and payload class of a kind of task. Without a class, the payload is None."""
 
     @overload

@@ -8,21 +8,19 @@ import ssl
 import urllib.request
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from typing import Generic
 
 import httpx
 
 from . import _json
 from ._errors import SpoolError
 from ._json import Fields
-from ._types import T
 
 _CONNECT_SECONDS = 5
 _TEXT = re.compile(r"text/(plain|csv)|application/(jsonl|openmetrics-text)")
 
 
 @dataclass
-class Call(Generic[T]):
+class Call[T]:
     path: str
     """Below /v1/, unless it begins with a slash."""
     body: object
@@ -68,7 +66,7 @@ class Endpoint:
             else ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         )
 
-    def request(self, call: Call[T], timeout: float) -> httpx.Request:
+    def request[T](self, call: Call[T], timeout: float) -> httpx.Request:
         limits = httpx.Timeout(timeout, connect=min(timeout, _CONNECT_SECONDS))
         return httpx.Request(
             call.method,
@@ -78,7 +76,7 @@ class Endpoint:
             extensions={"timeout": limits.as_dict()},
         )
 
-    def read(self, call: Call[T], response: httpx.Response, content: bytes) -> T:
+    def read[T](self, call: Call[T], response: httpx.Response, content: bytes) -> T:
         url, status, headers = self._url_of(call.path), response.status_code, response.headers
         try:
             if call.read_text and status == 200 and _TEXT.match(headers.get("Content-Type", "")):

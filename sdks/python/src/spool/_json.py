@@ -9,8 +9,6 @@ from decimal import Decimal
 from json.encoder import encode_basestring
 from typing import NoReturn
 
-from ._types import T
-
 _MAX_LEVELS = 100
 
 
@@ -115,13 +113,13 @@ class Fields:
     def __contains__(self, name: str) -> bool:
         return self.members.get(name) is not None
 
-    def get(self, name: str, kind: type[T], default: T | None = None) -> T:
+    def get[T](self, name: str, kind: type[T], default: T | None = None) -> T:
         value = self.members.get(name, default)
         if not isinstance(value, kind):
             raise ValueError(f"The field {name} is missing, or is no {kind.__name__}.")
         return value
 
-    def find(self, name: str, kind: type[T]) -> T | None:
+    def find[T](self, name: str, kind: type[T]) -> T | None:
         return self.get(name, kind) if name in self else None
 
     def seconds(self, name: str, default: float) -> float:

@@ -13,7 +13,7 @@ from ._codec import Codec, JsonCodec, encode_checked
 from ._core_schema import per_annotation
 from ._dataclasses import refuse_settings
 from ._json import present
-from ._types import Duration, T
+from ._types import Duration
 from ._unions import require_same_classes
 
 _refuse_settings = per_annotation(refuse_settings)
@@ -120,7 +120,7 @@ def encode_task(task: NewTask, codec: Codec) -> dict[str, object]:
 
 
 def _options(task: NewTask) -> dict[str, object]:
-    def option(name: str, check: Callable[[str, T], object]) -> object:
+    def option[T](name: str, check: Callable[[str, T], object]) -> object:
         value = getattr(task, name)
         return None if value is None else check(name, value)
 

@@ -16,7 +16,7 @@ from ._new_task import NewTask, encode_task
 from ._queue_settings import encode_whole
 from ._stored_task import read_result
 from ._transport import Transport
-from ._types import Duration, T
+from ._types import Duration
 
 _TRY_SECONDS = 10
 _WAIT_SECONDS = 20
@@ -93,14 +93,14 @@ class Producer:
             lambda r: EnqueuedJoin(r.child("join").get("id", str), _all_enqueued(r, len(batch))),
         )
 
-    async def enqueue_and_wait(
+    async def enqueue_and_wait[T](
         self, queue: str, task: NewTask, result_type: type[T] | None, timeout: Duration
     ) -> T:
         _checks.seconds("timeout", timeout)
         awaited = replace(_checks.instance("A task", task, NewTask), awaited=True)
         return await self.wait_for((await self.enqueue(queue, awaited)).id, result_type, timeout)
 
-    async def wait_for(self, task_id: str, result_type: type[T] | None, timeout: Duration) -> T:
+    async def wait_for[T](self, task_id: str, result_type: type[T] | None, timeout: Duration) -> T:
         _checks.task_id(task_id)
         try:
             task = await self._await_end(task_id, _checks.seconds("timeout", timeout))
@@ -157,7 +157,9 @@ class Producer:
         _checks.integer("The number of tasks", len(batch), least, _checks.BATCH_ITEMS)
         return batch
 
-    async def _store(self, queue: str, path: str, body: object, read: Callable[[Fields], T]) -> T:
+    async def _store[T](
+        self, queue: str, path: str, body: object, read: Callable[[Fields], T]
+    ) -> T:
         return await self.repeat(
             Call(
                 f"queues/{_checks.queue(queue)}/{path}",
@@ -168,7 +170,7 @@ class Producer:
             )
         )
 
-    async def repeat(self, call: Call[T]) -> T:
+    async def repeat[T](self, call: Call[T]) -> T:
         deadline = monotonic() + self.timeout
         tries = 0
         while True:

@@ -10,7 +10,6 @@ from ._codec import Codec, JsonCodec
 from ._errors import SpoolError
 from ._json import Fields, parse
 from ._task import TaskView
-from ._types import T
 
 
 class _Headers(Protocol):
@@ -19,7 +18,7 @@ class _Headers(Protocol):
     def items(self) -> Iterable[tuple[str, str]]: ...
 
 
-def verify_push(
+def verify_push[T = object](
     body: bytes,
     headers: _Headers,
     secret: str,

@@ -2,14 +2,13 @@
 
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Generic, cast
+from typing import cast
 
 from ._annotations import name_of
 from ._codec import Codec, JsonCodec, decode_member
 from ._errors import SpoolError
 from ._json import Fields, with_floats
 from ._task_fields import TaskFields
-from ._types import P_co
 
 
 @dataclass(frozen=True)
@@ -68,7 +67,7 @@ class TaskSummary(TaskFields):
         return self._fields.find("supersededBy", str)
 
 
-class TaskDetail(TaskSummary, Generic[P_co]):
+class TaskDetail[P_co = object](TaskSummary):
     """A whole task. The type argument is the class of its result."""
 
     def __init__(self, fields: Fields, codec: Codec, annotation: object) -> None:

@@ -4,7 +4,7 @@ import asyncio
 import inspect
 from collections.abc import Callable
 from datetime import datetime, timedelta
-from typing import Generic, Literal, cast, get_args
+from typing import Literal, cast, get_args
 
 from . import _checks
 from ._annotations import name_of
@@ -16,13 +16,13 @@ from ._new_task import NewTask, encode_task
 from ._runtime.attempt_state import AttemptState
 from ._runtime.background import logger
 from ._task_fields import TaskFields
-from ._types import Duration, P_co
+from ._types import Duration
 
 _Level = Literal["debug", "info", "warn", "error"]
 _UNREAD = object()
 
 
-class TaskView(TaskFields, Generic[P_co]):
+class TaskView[P_co = object](TaskFields):
     """The fields of a task. Only the library creates instances."""
 
     def __init__(self, fields: Fields, codec: Codec, annotation: object) -> None:
@@ -65,7 +65,7 @@ class TaskView(TaskFields, Generic[P_co]):
         return timedelta(seconds=self._fields.seconds("keepaliveTimeoutMs", 0)) or None
 
 
-class Task(TaskView[P_co]):
+class Task[P_co = object](TaskView[P_co]):
     """A task as a handler gets it. Any thread can call its methods, and none waits for Spool."""
 
     def __init__(

@@ -16,21 +16,20 @@ from typing import Protocol, cast
 import httpx
 
 from ._endpoint import Call, Endpoint
-from ._types import T
 
 _CONNECTIONS = 32
 _TIMEOUTS = (httpx.ReadTimeout, httpx.WriteTimeout, TimeoutError)
 
 
 class Transport(Protocol):
-    async def send(self, call: Call[T], timeout: float) -> T: ...
+    async def send[T](self, call: Call[T], timeout: float) -> T: ...
 
     async def sleep(self, seconds: float) -> None: ...
 
     async def close(self) -> None: ...
 
 
-def run_blocking(coroutine: Coroutine[object, None, T]) -> T:
+def run_blocking[T](coroutine: Coroutine[object, None, T]) -> T:
     """Runs a coroutine that never suspends, and so needs no event loop."""
     try:
         coroutine.send(None)
@@ -47,7 +46,7 @@ class BlockingTransport:
         # By process id, because a child must not use the connections of its parent.
         self._idle: dict[int, list[httpx.HTTPTransport]] = defaultdict(list)
 
-    async def send(self, call: Call[T], timeout: float) -> T:
+    async def send[T](self, call: Call[T], timeout: float) -> T:
         try:
             response, content = self._fetch(self._endpoint.request(call, timeout), timeout)
         except _TIMEOUTS as error:
@@ -118,7 +117,7 @@ class AsyncTransport:
         # A connection works only in the process and on the loop that opened it.
         self._pools: dict[tuple[int, asyncio.AbstractEventLoop], _Pool] = {}
 
-    async def send(self, call: Call[T], timeout: float) -> T:
+    async def send[T](self, call: Call[T], timeout: float) -> T:
         try:
             response = await asyncio.wait_for(self._fetch(call, timeout), timeout)
         except _TIMEOUTS as error:
@@ -144,7 +143,7 @@ class AsyncTransport:
             self._pools[owner] = _Pool()
         return self._pools[owner]
 
-    async def _fetch(self, call: Call[T], timeout: float) -> httpx.Response:
+    async def _fetch[T](self, call: Call[T], timeout: float) -> httpx.Response:
         pool = self._pool()
         async with pool.turns if call.takes_turns else nullcontext():
             connection = (

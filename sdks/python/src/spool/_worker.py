@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import Future
 from contextlib import ExitStack, contextmanager, suppress
 from queue import Empty, SimpleQueue
-from typing import Literal, Self, TypeVar
+from typing import Literal, Self
 
 from . import _checks
 from ._client import AsyncClient, Client
@@ -28,10 +28,6 @@ from ._runtime.stop_signals import on_stop_signals
 from ._task import Task
 from ._transport import BlockingTransport, run_blocking
 from ._types import Duration
-
-P = TypeVar("P")
-R = TypeVar("R")
-M = TypeVar("M", bound=MiddlewareFunction)
 
 Phase = Literal["starting", "running", "stopping"]
 
@@ -98,7 +94,7 @@ class Worker:
         """Set by `run_until_signal`, which declares for all workers before it starts one."""
         self._session: Session | None = None
 
-    def handler(
+    def handler[P, R](
         self, type: str | None
     ) -> Callable[[Callable[[Task[P]], R]], Callable[[Task[P]], R]]:
         """Decorates the handler of a type. None stands for tasks without a type.
@@ -138,7 +134,7 @@ class Worker:
 
         return register
 
-    def handler_for(
+    def handler_for[P, R](
         self, definition: TaskDefinition[P]
     ) -> Callable[[Callable[[Task[P]], R]], Callable[[Task[P]], R]]:
         """Like `handler`, with the type and the payload class of a definition."""
@@ -155,13 +151,13 @@ class Worker:
 
         return register
 
-    def default_handler(self, function: Callable[[Task[P]], R]) -> Callable[[Task[P]], R]:
+    def default_handler[P, R](self, function: Callable[[Task[P]], R]) -> Callable[[Task[P]], R]:
         """Decorates the handler of every task that has no other handler."""
         self._check_not_running()
         self._settings.routes.add_default(Route(function))
         return function
 
-    def middleware(self, function: M) -> M:
+    def middleware[M: MiddlewareFunction](self, function: M) -> M:
         """Decorates a generator that takes the task. Each attempt runs at its `yield`.
 
         The `yield` raises what the handler raises. If the generator swallows that exception, the

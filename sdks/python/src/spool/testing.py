@@ -21,7 +21,6 @@ from ._testing.memory import Memory
 from ._testing.real import RealSpool
 from ._testing.runner import Run, Runner, RunOptions
 from ._transport import run_blocking
-from ._types import T
 from ._worker import Worker
 from .outbox import OutboxRows
 
@@ -40,7 +39,9 @@ class _Fake(BaseClient):
         self._runner = Runner(self._memory, workers, codec, blocking=isinstance(self, Client))
         self._producer = Producer(self._runner, codec)
 
-    def enqueued(self, queue: str, payload_type: type[T] | None = None) -> list[TaskView[T]]:
+    def enqueued[T = object](
+        self, queue: str, payload_type: type[T] | None = None
+    ) -> list[TaskView[T]]:
         """The tasks of a queue, in order. The final task of a join follows its batch."""
         return [
             TaskView(entry.task, self._producer.codec, payload_type or object)
@@ -53,7 +54,7 @@ class _Fake(BaseClient):
         self._memory.entries.clear()
         self._memory.pauses.clear()
 
-    def outbox_rows(self, payload_type: type[T] | None = None) -> list[TaskView[T]]:
+    def outbox_rows[T = object](self, payload_type: type[T] | None = None) -> list[TaskView[T]]:
         """The tasks that wait in the outbox, in order."""
         return [
             TaskView(
@@ -75,7 +76,7 @@ class _Fake(BaseClient):
 class FakeClient(_Fake, Client):
     """Stands in for a `Client`."""
 
-    def run(
+    def run[T](
         self,
         handler: Worker | Callable[[Task[T]], object],
         task: NewTask | Schedule | TaskView[object],
@@ -102,7 +103,7 @@ class FakeClient(_Fake, Client):
 class AsyncFakeClient(_Fake, AsyncClient):
     """Stands in for an `AsyncClient`."""
 
-    async def run(
+    async def run[T](
         self,
         handler: Worker | Callable[[Task[T]], object],
         task: NewTask | Schedule | TaskView[object],

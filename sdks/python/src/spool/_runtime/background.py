@@ -10,14 +10,12 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
 from queue import SimpleQueue
-from typing import Literal, ParamSpec
+from typing import Literal
 
-from .._types import T
 from . import django_connections
 
 logger = logging.getLogger("spool")
 
-P = ParamSpec("P")
 
 _loops: dict[tuple[int, str], asyncio.AbstractEventLoop] = {}
 _log_queues: dict[int, SimpleQueue[Callable[[], object]]] = {}
@@ -29,7 +27,7 @@ class _LastingExecutor(ThreadPoolExecutor):
     A worker then still has to resolve the host name of Spool, and its handlers have to finish.
     """
 
-    def submit(self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> Future[T]:
+    def submit[**P, T](self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> Future[T]:
         try:
             return super().submit(fn, *args, **kwargs)
         except RuntimeError as error:
@@ -114,7 +112,7 @@ class Jobs:
         self._on_crash = on_crash
         self._tasks: set[asyncio.Task[object]] = set()
 
-    def spawn(self, coroutine: Coroutine[object, None, T]) -> asyncio.Task[T]:
+    def spawn[T](self, coroutine: Coroutine[object, None, T]) -> asyncio.Task[T]:
         task = asyncio.create_task(coroutine)
         self._tasks.add(task)
         task.add_done_callback(self._forget)

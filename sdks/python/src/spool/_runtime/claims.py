@@ -12,7 +12,6 @@ from .._endpoint import Call, may_have_taken_effect, pause_after
 from .._errors import SpoolError
 from .._json import Fields, present
 from .._transport import Transport
-from .._types import T
 from . import worker_ids
 from .background import Jobs
 from .lease import Lease
@@ -108,7 +107,7 @@ class Claims:
                 pause = pause_after(failures, failure)
             await asyncio.sleep(pause)
 
-    async def exchange(
+    async def exchange[T](
         self,
         body: Mapping[str, object],
         timeout: float,
@@ -142,7 +141,7 @@ class Claims:
         free = self._settings.concurrency - len(self._occupied) - self._asked
         return 0 if self.stopping or self._pauses else max(0, min(free, MAX_TASKS))
 
-    async def _send(
+    async def _send[T](
         self, action: str, body: object, count: int, timeout: float, read: Callable[[Fields], T]
     ) -> T:
         queue, dequeue_id, sent_at = self._settings.queue, str(uuid4()), monotonic()
@@ -176,7 +175,7 @@ class Claims:
             self._on_lease(lease)
         return value
 
-    def _give_back(self, call: Call[T]) -> None:
+    def _give_back[T](self, call: Call[T]) -> None:
         """Repeats a release or a cancel until the response is Spool's, and not a gateway's."""
         lease_seconds = max(self._requested_timeout, self._latest_timeout)
         # Only the first calls of an outage can have leased tasks, and the others must not pile up.
@@ -186,7 +185,7 @@ class Claims:
         self._giving_back.add(job)
         job.add_done_callback(self._giving_back.remove)
 
-    async def _repeat(self, call: Call[T], seconds: float) -> None:
+    async def _repeat[T](self, call: Call[T], seconds: float) -> None:
         deadline = monotonic() + seconds
         for tries in itertools.count(1):
             try:

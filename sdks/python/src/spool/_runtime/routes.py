@@ -11,7 +11,6 @@ from .._codec import Codec, JsonCodec
 from .._dataclasses import refuse_settings
 from .._reading import check_readable
 from .._task import Task, TaskView
-from .._types import T
 from .background import logger
 from .custom_codec import CustomCodec
 from .deferred_work import layers_of
@@ -21,7 +20,9 @@ _MAX_TYPES = 200
 
 
 class Route:
-    def __init__(self, handler: Callable[[Task[T]], object], payload_type: object = None) -> None:
+    def __init__[T](
+        self, handler: Callable[[Task[T]], object], payload_type: object = None
+    ) -> None:
         self.middleware: list[Middleware] = []
         self.payload_type = payload_type
         self.handler = cast(Callable[[Task[object]], object], handler)

@@ -22,7 +22,7 @@ from .._runtime.routes import Route
 from .._schedule import Schedule
 from .._stored_task import read_progress
 from .._task import Task, TaskView
-from .._types import Duration, T
+from .._types import Duration
 from .._worker import Worker
 from .memory import Entry, Memory
 
@@ -90,7 +90,7 @@ class Run:
         """Every value that the handler reported, as `get_task` would show it."""
         return [read_progress(self._codec, value.text) for value in self._progress]
 
-    def follow_ups(self, payload_type: type[T] | None = None) -> list[TaskView[T]]:
+    def follow_ups[T = object](self, payload_type: type[T] | None = None) -> list[TaskView[T]]:
         """The follow-ups that Spool would enqueue."""
         return [TaskView(task, self._codec, payload_type or object) for task in self._follow_ups]
 
@@ -112,7 +112,7 @@ class Runner:
     def for_async(self) -> Runner:
         return Runner(self._memory, self._workers, self._codec, blocking=False)
 
-    async def send(self, call: Call[T], timeout: float) -> T:
+    async def send[T](self, call: Call[T], timeout: float) -> T:
         path, is_wait, _ = call.path.partition("?waitMs=")
         if is_wait and path.startswith("tasks/"):
             entry = self._memory.entry(path.removeprefix("tasks/"))
@@ -132,7 +132,7 @@ class Runner:
     async def close(self) -> None:
         """There are no connections."""
 
-    async def run(
+    async def run[T](
         self,
         handler: Worker | Callable[[Task[T]], object],
         task: NewTask | Schedule | TaskView[object],

@@ -92,15 +92,6 @@ def inserts(table: str, rows: Sequence[Row]) -> Iterator[tuple[str, tuple[str | 
         )
 
 
-def _generate_key(now_ms: int) -> str:
-    """Use a UUID of version 7, so that Spool writes new keys to a few pages of its index.
-
-    The 74 random bits keep it unique, whatever the clock does, and also after a fork.
-    """
-    after_version = uuid.uuid4().hex[13:]
-    return f"outbox-{uuid.UUID(f'{now_ms:012x}7{after_version}')}"
-
-
 def make_row(queue: str, task: NewTask, codec: Codec) -> Row:
     """Check the task now, because a row that is refused later holds back its thread."""
     checked_queue(queue, _checks.instance("A task", task, NewTask))
@@ -120,8 +111,10 @@ def make_row(queue: str, task: NewTask, codec: Codec) -> Row:
         # Spool would count the time to live from the relay, however long the row has waited.
         ttl = timedelta(milliseconds=cast(int, members.pop("ttlMs")))
         members["expiresAt"] = _checks.time("expires_at", now + ttl)
+    # The key begins with the time, so Spool writes new keys to a few pages of its index.
+    key = f"outbox-{uuid.uuid7()}"
     # The relay adds the window for which Spool remembers the row.
-    identity = {"dedupKey" if task.dedup_key is None else "outboxKey": _generate_key(now_ms)}
+    identity = {"dedupKey" if task.dedup_key is None else "outboxKey": key}
     return Row(queue, task.thread_id, _json.write(members | identity), now_ms)
 
 

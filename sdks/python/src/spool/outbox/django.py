@@ -79,13 +79,15 @@ class DjangoOutbox:
         return OutboxRows(self._table, execute)
 
     def _is_only_in_test_case(self) -> bool:
-        """Django marks the blocks of a TestCase. Projects without the app may rely on them."""
-        blocks = getattr(connections[self._using], "atomic_blocks", None)
-        return bool(
-            blocks
-            and getattr(blocks[-1], "_from_testcase", False)
-            and apps.is_installed("spool.django")
-        )
+        """Projects without the app may rely on the blocks of a TestCase."""
+        if not (connections[self._using].in_atomic_block and apps.is_installed("spool.django")):
+            return False
+        try:
+            # Django refuses a durable block inside any block except those of a TestCase.
+            with transaction.atomic(self._using, savepoint=False, durable=True):
+                return True
+        except RuntimeError:
+            return False
 
 
 class CreateOutboxTable(Operation):

@@ -1,7 +1,5 @@
 """The outbox for SQLAlchemy 2."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, TypeVar
