@@ -1,12 +1,20 @@
 /** Nest applies guards, interceptors, pipes and filters only to its own kinds of handler, such as routes. */
+import {
+  EXCEPTION_FILTERS_METADATA,
+  GUARDS_METADATA,
+  INTERCEPTORS_METADATA,
+  PATH_METADATA,
+  PIPES_METADATA,
+  ROUTE_ARGS_METADATA,
+} from '@nestjs/common/constants';
 import { listAt, memberOf, methodNamesOf } from './marks.js';
 
 /** The keys under which Nest's decorators keep their arguments. */
 const decoratorsByKey = {
-  __guards__: '@UseGuards',
-  __interceptors__: '@UseInterceptors',
-  __pipes__: '@UsePipes',
-  __exceptionFilters__: '@UseFilters',
+  [GUARDS_METADATA]: '@UseGuards',
+  [INTERCEPTORS_METADATA]: '@UseInterceptors',
+  [PIPES_METADATA]: '@UsePipes',
+  [EXCEPTION_FILTERS_METADATA]: '@UseFilters',
 };
 
 type Parameters = Readonly<
@@ -20,7 +28,7 @@ const decoratorsOf = (target: unknown): string[] =>
 
 /** The `schema` of a parameter counts, because only a pipe applies it. */
 const hasParameterPipe = (type: object, method: string): boolean =>
-  Object.values((Reflect.getMetadata('__routeArguments__', type, method) ?? {}) as Parameters).some(
+  Object.values((Reflect.getMetadata(ROUTE_ARGS_METADATA, type, method) ?? {}) as Parameters).some(
     ({ pipes = [], schema }) => pipes.length > 0 || schema !== undefined,
   );
 
@@ -35,7 +43,7 @@ const metadataKeysOf = (prototype: object, method: string): string[] => {
 
 /** Whether a method is also a route, a resolver, or a handler of a gateway or a microservice. */
 const isServedByNest = (prototype: object, method: string): boolean =>
-  metadataKeysOf(prototype, method).some((key) => /^(path$|graphql:|websockets:|microservices:)/.test(key));
+  metadataKeysOf(prototype, method).some((key) => key === PATH_METADATA || /^(graphql:|websockets:|microservices:)/.test(key));
 
 /** Any library can give its own kind of handler the enhancers of the class, so any decorator on another method counts. */
 const mayServeOthers = (prototype: object, methods: readonly string[]): boolean =>
