@@ -8,12 +8,11 @@ import com.fasterxml.jackson.databind.deser.AbstractDeserializer;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBase;
 import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
-import com.fasterxml.jackson.databind.deser.impl.SetterlessProperty;
-import com.fasterxml.jackson.databind.deser.impl.UnsupportedTypeDeserializer;
 import com.fasterxml.jackson.databind.deser.std.ContainerDeserializerBase;
 import com.fasterxml.jackson.databind.deser.std.ReferenceTypeDeserializer;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 import java.lang.reflect.Type;
@@ -59,9 +58,7 @@ final class Jackson2Mistakes extends JacksonMistakes<JavaType, JsonDeserializer<
 
   @Override
   void visit(@Nullable JsonDeserializer<?> reader) {
-    if (reader instanceof UnsupportedTypeDeserializer) {
-      visitUnsupported(reader.handledType());
-    } else if (reader instanceof AbstractDeserializer) {
+    if (reader instanceof AbstractDeserializer) {
       visitAbstract(reader.handledType(), reader.getObjectIdReader() != null);
     } else if (reader instanceof ContainerDeserializerBase<?> container) {
       boolean isPolymorphic = container.getContentType().getTypeHandler() != null;
@@ -82,12 +79,15 @@ final class Jackson2Mistakes extends JacksonMistakes<JavaType, JsonDeserializer<
                       property.getType().getRawClass(),
                       property.getValueDeserializer(),
                       property.hasValueTypeDeserializer(),
-                      property instanceof SetterlessProperty)));
+                      property.getMember() instanceof AnnotatedMethod method
+                          && method.getParameterCount() == 0)));
       visitBean(
           bean.getValueType(),
           bean.handledType(),
           creatorOf(bean.getValueInstantiator()),
           properties);
+    } else if (reader != null && reader.logicalType() == null) {
+      visitUntyped(reader.getClass(), reader.handledType());
     }
   }
 

@@ -5,18 +5,18 @@ import java.util.ArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.AbstractDeserializer;
 import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
-import tools.jackson.databind.deser.impl.SetterlessProperty;
-import tools.jackson.databind.deser.impl.UnsupportedTypeDeserializer;
 import tools.jackson.databind.deser.std.ContainerDeserializerBase;
 import tools.jackson.databind.deser.std.ReferenceTypeDeserializer;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.introspect.AnnotatedMethod;
 import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 
@@ -47,7 +47,7 @@ final class Jackson3Mistakes extends JacksonMistakes<JavaType, ValueDeserializer
   @Override
   void visitType(JavaType type) {
     try {
-      visit(mapper._deserializationContext().findRootValueDeserializer(type));
+      visit(context().findRootValueDeserializer(type));
     } catch (DatabindException e) {
       report(e.getOriginalMessage());
     }
@@ -55,11 +55,8 @@ final class Jackson3Mistakes extends JacksonMistakes<JavaType, ValueDeserializer
 
   @Override
   void visit(@Nullable ValueDeserializer<?> reader) {
-    if (reader instanceof UnsupportedTypeDeserializer) {
-      visitUnsupported(reader.handledType());
-    } else if (reader instanceof AbstractDeserializer) {
-      visitAbstract(
-          reader.handledType(), reader.getObjectIdReader(mapper._deserializationContext()) != null);
+    if (reader instanceof AbstractDeserializer) {
+      visitAbstract(reader.handledType(), reader.getObjectIdReader(context()) != null);
     } else if (reader instanceof ContainerDeserializerBase<?> container) {
       boolean isPolymorphic = container.getContentType().getTypeHandler() != null;
       visitContainer(container.handledType(), container.getContentDeserializer(), isPolymorphic);
@@ -79,12 +76,22 @@ final class Jackson3Mistakes extends JacksonMistakes<JavaType, ValueDeserializer
                       property.getType().getRawClass(),
                       property.getValueDeserializer(),
                       property.hasValueTypeDeserializer(),
-                      property instanceof SetterlessProperty)));
+                      property.getMember() instanceof AnnotatedMethod method
+                          && method.getParameterCount() == 0)));
       visitBean(
           bean.getValueType(),
           bean.handledType(),
           creatorOf(bean.getValueInstantiator()),
           properties);
+    } else if (reader != null && reader.logicalType() == null) {
+      visitUntyped(reader.getClass(), reader.handledType());
+    }
+  }
+
+  /** A mapper hands out its context only with a parser. */
+  private DeserializationContext context() {
+    try (var parser = mapper.createParser("")) {
+      return (DeserializationContext) parser.objectReadContext();
     }
   }
 

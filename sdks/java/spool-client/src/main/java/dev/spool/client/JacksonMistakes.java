@@ -72,8 +72,13 @@ abstract class JacksonMistakes<T, D> {
     found.add(mistake);
   }
 
-  final void visitUnsupported(Class<?> type) {
-    report(type.getName() + " needs a module of Jackson that the mapper does not have.");
+  /** For a type whose module is missing, Jackson itself supplies a deserializer that only fails. */
+  final void visitUntyped(Class<?> reader, @Nullable Class<?> type) {
+    if (type != null
+        && type.getName().matches("(java|org\\.joda)\\.time\\..*|java\\.util\\.Optional.*")
+        && reader.getName().matches("(com\\.fasterxml|tools)\\.jackson\\.databind\\..*")) {
+      report(type.getName() + " needs a module of Jackson that the mapper does not have.");
+    }
   }
 
   final void visitAbstract(Class<?> type, boolean isReadById) {

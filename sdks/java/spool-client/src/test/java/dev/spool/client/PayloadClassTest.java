@@ -14,7 +14,11 @@ import java.io.Serializable;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.Month;
+import java.time.ZoneId;
 import java.util.Date;
 import java.util.EnumSet;
 import java.util.List;
@@ -213,6 +217,7 @@ class PayloadClassTest {
     public Object any;
     public byte[] bytes;
     public Date date;
+    public DayOfWeek day;
     public URI uri;
     public Map<Locale, EnumSet<TimeUnit>> units;
     public Iterable<? extends Cat> cats;
@@ -264,6 +269,13 @@ class PayloadClassTest {
         .asString()
         .contains("Instant needs a module");
     assertThat(endOf(spool, "{\"at\":1}").has("retryable")).isFalse();
+  }
+
+  record Times(Instant at, Duration length, Month month, ZoneId zone) {}
+
+  @Test
+  void reportsNothingForTheTimesThatJackson3Reads() {
+    assertThat(linesOfStart(new FakeSpool(new Jackson3Codec()), Times.class)).isEmpty();
   }
 
   record Uninitialized(long id) {

@@ -3,6 +3,18 @@ package dev.spool.spring;
 import dev.spool.client.Handler;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.MethodHandleEntry;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,15 +26,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
-import org.springframework.asm.ClassReader;
-import org.springframework.asm.ClassVisitor;
-import org.springframework.asm.Handle;
-import org.springframework.asm.Label;
-import org.springframework.asm.MethodVisitor;
-import org.springframework.asm.Opcodes;
-import org.springframework.asm.SpringAsmInfo;
-import org.springframework.asm.Type;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -30,11 +33,18 @@ import org.springframework.util.ReflectionUtils;
  * Finds the methods that a handler calls. It reads the class file, because reflection cannot tell
  * what a lambda or a method reference calls, or what it returns.
  */
-final class HandlerCalls extends ClassVisitor {
+final class HandlerCalls {
   /** With {@code isReturned}, the value of the call is the result of the handler. */
   record Call(Class<?> receiver, Method method, boolean isReturned) {}
 
-  private record Target(String owner, String name, String descriptor) {}
+  private record Target(String owner, String name, String descriptor) {
+    static Target of(MemberRefEntry member) {
+      return new Target(
+          member.owner().asInternalName(),
+          member.name().stringValue(),
+          member.type().stringValue());
+    }
+  }
 
   private final Class<?> source;
   private final String sourceName;
@@ -43,9 +53,8 @@ final class HandlerCalls extends ClassVisitor {
   private final List<Target> lambdas = new ArrayList<>();
 
   private HandlerCalls(Class<?> source) {
-    super(SpringAsmInfo.ASM_VERSION);
     this.source = source;
-    sourceName = Type.getInternalName(source);
+    sourceName = source.getName().replace('.', '/');
   }
 
   /** The lambdas of a class cannot be told apart, so one stands for all its handlers. */
@@ -79,7 +88,7 @@ final class HandlerCalls extends ClassVisitor {
 
   private void read() throws IOException {
     try (InputStream file = source.getResourceAsStream("/" + sourceName + ".class")) {
-      new ClassReader(file).accept(this, ClassReader.SKIP_DEBUG);
+      ClassFile.of().parse(file.readAllBytes()).methods().forEach(this::readMethod);
     }
   }
 
@@ -101,66 +110,49 @@ final class HandlerCalls extends ClassVisitor {
             Arrays.stream(ReflectionUtils.getAllDeclaredMethods(receiver)),
             Arrays.stream(receiver.getMethods()))
         .filter(method -> method.getName().equals(target.name()))
-        .filter(method -> Type.getMethodDescriptor(method).equals(target.descriptor()))
+        .filter(method ->
+            MethodType.methodType(method.getReturnType(), method.getParameterTypes())
+                .descriptorString()
+                .equals(target.descriptor()))
         .limit(1)
         .map(method -> new Call(receiver, method, isReturned));
   }
 
-  @Override
-  public MethodVisitor visitMethod(
-      int access,
-      String name,
-      String descriptor,
-      @Nullable String signature,
-      String @Nullable [] exceptions) {
+  private void readMethod(MethodModel method) {
     var calls = new ArrayList<Target>();
     var returned = new ArrayList<Target>();
-    callsByMethod.put(new Target(sourceName, name, descriptor), calls);
-    returnedByMethod.put(new Target(sourceName, name, descriptor), returned);
-    return new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
-      // The call whose value is on top of the stack.
-      private @Nullable Target latest;
-
-      @Override
-      public void visitInsn(int opcode) {
-        if (opcode == Opcodes.ARETURN && latest != null) {
-          returned.add(latest);
+    var own =
+        new Target(
+            sourceName, method.methodName().stringValue(), method.methodType().stringValue());
+    callsByMethod.put(own, calls);
+    returnedByMethod.put(own, returned);
+    // The call whose value is on top of the stack.
+    Target latest = null;
+    for (CodeElement element : method.code().map(CodeModel::elementList).orElse(List.of())) {
+      switch (element) {
+        case InvokeInstruction call -> {
+          latest = Target.of(call.method());
+          calls.add(latest);
         }
-        latest = null;
-      }
-
-      @Override
-      public void visitVarInsn(int opcode, int variable) {
-        latest = null;
-      }
-
-      @Override
-      public void visitFieldInsn(int opcode, String owner, String field, String type) {
-        latest = null;
-      }
-
-      @Override
-      public void visitJumpInsn(int opcode, Label label) {
-        latest = null;
-      }
-
-      @Override
-      public void visitMethodInsn(
-          int opcode, String owner, String called, String types, boolean isInterface) {
-        latest = new Target(owner, called, types);
-        calls.add(latest);
-      }
-
-      @Override
-      public void visitInvokeDynamicInsn(
-          String called, String types, Handle bootstrap, Object... arguments) {
-        latest = null;
-        if (arguments.length > 1 && arguments[1] instanceof Handle body) {
-          boolean isHandler = Type.getReturnType(types).equals(Type.getType(Handler.class));
-          (isHandler ? lambdas : calls)
-              .add(new Target(body.getOwner(), body.getName(), body.getDesc()));
+        case InvokeDynamicInstruction lambda -> {
+          latest = null;
+          var arguments = lambda.invokedynamic().bootstrap().arguments();
+          if (arguments.size() > 1 && arguments.get(1) instanceof MethodHandleEntry body) {
+            String created = lambda.typeSymbol().returnType().descriptorString();
+            boolean isHandler = created.equals(Handler.class.descriptorString());
+            (isHandler ? lambdas : calls).add(Target.of(body.reference()));
+          }
         }
+        case ReturnInstruction end when end.opcode() == Opcode.ARETURN -> {
+          if (latest != null) {
+            returned.add(latest);
+          }
+          latest = null;
+        }
+        // A cast leaves the value on the stack.
+        case Instruction other when other.opcode() != Opcode.CHECKCAST -> latest = null;
+        default -> {}
       }
-    };
+    }
   }
 }
