@@ -217,6 +217,7 @@ const overrides = [
       'node:timers/promises',
       '@nestjs',
       '@nestjs/common',
+      '@nestjs/common/constants',
       '@nestjs/core',
       '@spool',
       '@spool/client',
