@@ -99,7 +99,7 @@ describe('From its tarball alone', () => {
   });
 
   it('@spool/client has the compiler refuse what JSON loses, and wrong jobs', async () => {
-    const folder = await install(tarball('spool-client'), 'zod@4.7.3');
+    const folder = await install(tarball('spool-client'), 'zod@4.7.4');
     expect(await outputsOf(folder, refusals)).toEqual(['ship\n', 'ship\n']);
     await expect(outputsOf(folder, refusals.replace('new Set([1])', '[1]'))).rejects.toThrow(
       "Unused '@ts-expect-error' directive",

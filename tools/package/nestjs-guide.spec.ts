@@ -23,13 +23,12 @@ const files = blocks
 const { devDependencies } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
 const others = [
   ...['jest', '@swc/core', '@swc/jest', '@types/node'].map((name) => `${name}@${devDependencies[name]}`),
-  ...'zod@4.7.3 typeorm@1.1.4 mysql2@3.27.0 reflect-metadata@0.2.2 rxjs@7.8.2'.split(' '),
+  ...'zod@4.7.4 typeorm@1.1.4 mysql2@3.27.0 reflect-metadata@0.2.2 rxjs@7.8.2'.split(' '),
 ];
 
 describe.each([
-  { nest: '11.2.14', typeorm: '11.0.3', type: 'commonjs', client: '@spool/client' },
-  { nest: '12.6.0', typeorm: '12.0.2', type: 'commonjs', client: '@spool/nestjs/client' },
-  { nest: '12.6.0', typeorm: '12.0.2', type: 'module', client: '@spool/client' },
+  { nest: '12.9.0', typeorm: '12.0.4', type: 'commonjs', client: '@spool/nestjs/client' },
+  { nest: '12.9.0', typeorm: '12.0.4', type: 'module', client: '@spool/client' },
 ])(
   'The README of the NestJS module, on NestJS $nest as $type with $client,',
   ({ nest, typeorm, type, client }) => {

@@ -43,7 +43,9 @@ const metadataKeysOf = (prototype: object, method: string): string[] => {
 
 /** Whether a method is also a route, a resolver, or a handler of a gateway or a microservice. */
 const isServedByNest = (prototype: object, method: string): boolean =>
-  metadataKeysOf(prototype, method).some((key) => key === PATH_METADATA || /^(graphql:|websockets:|microservices:)/.test(key));
+  metadataKeysOf(prototype, method).some(
+    (key) => key === PATH_METADATA || /^(graphql:|websockets:|microservices:)/.test(key),
+  );
 
 /** Any library can give its own kind of handler the enhancers of the class, so any decorator on another method counts. */
 const mayServeOthers = (prototype: object, methods: readonly string[]): boolean =>

@@ -41,7 +41,7 @@ const download = async (folder: string): Promise<string> => {
   await run('mvn', [
     '--batch-mode',
     '--quiet',
-    'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy',
+    'org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy',
     `-Dartifact=org.keycloak:keycloak-quarkus-dist:${keycloakVersion}:tar.gz`,
     `-DoutputDirectory=${folder}`,
   ]).catch(({ stdout }: { stdout: string }) => {
