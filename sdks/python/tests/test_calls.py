@@ -57,7 +57,7 @@ def code_of(call, *arguments):
 def test_both_clients_have_the_same_calls():
     def calls(kind):
         return {
-            name: inspect.signature(call)
+            name: str(inspect.signature(call))
             for name, call in vars(kind).items()
             if name[0] != "_" and "close" not in name
         }
