@@ -32,6 +32,7 @@ export * from './problem-groups.js';
 export * from './problem-harm.js';
 export * from './problem.js';
 export * from './push.js';
+export * from './proxy-environment.js';
 export * from './queue-settings.js';
 export * from './queue.js';
 export { mergeQueuePatch } from './queue-patch.js';
