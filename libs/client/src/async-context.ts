@@ -2,18 +2,14 @@
 export type InContext = <Result>(work: () => Result) => Result;
 
 /**
- * Captures the current `AsyncLocalStorage` stores. Each call of the returned function gets its own copy of the stores,
- * so `enterWith` affects neither the caller nor a later call. `AsyncLocalStorage.snapshot` is not used, because before
- * Node 24 its calls share one copy.
+ * Captures the current `AsyncLocalStorage` stores. An `enterWith` in a call of the returned function affects neither
+ * the caller nor a later call. The module is looked up at run time, because a static import would break the client in
+ * browsers.
  */
-export const captureContext = (): InContext => {
-  // The module is loaded at run time, because a static import would break the client in browsers.
-  if (typeof process !== 'object' || typeof process.getBuiltinModule !== 'function') return (work) => work();
-  const { AsyncResource } = process.getBuiltinModule('node:async_hooks');
-  const captured = new AsyncResource('Spool');
-  const copy = () => new AsyncResource('Spool');
-  return (work) => captured.runInAsyncScope(copy).runInAsyncScope(work);
-};
+export const captureContext = (): InContext =>
+  typeof process === 'object' && typeof process.getBuiltinModule === 'function'
+    ? process.getBuiltinModule('node:async_hooks').AsyncLocalStorage.snapshot()
+    : (work) => work();
 
 interface TraceContext {
   deleteValue(key: symbol): TraceContext;

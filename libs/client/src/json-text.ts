@@ -12,7 +12,7 @@ import {
 } from './json-tokens.js';
 
 /**
- * The key of a global callback that stands in for `JSON.rawJSON`, which Node 20 lacks. While {@link serialize} runs,
+ * The key of a global callback that stands in for `JSON.rawJSON`, which refuses objects. While {@link serialize} runs,
  * each JsonText passes its text to the callback and gets a placeholder, which is replaced with that text afterwards.
  * The callback is global so that it also works for a JsonText from another copy of this package.
  */
@@ -67,13 +67,8 @@ export class JsonText {
    * again without losing precision.
    */
   parseExact(): unknown {
-    const mark = randomMark();
-    const marked = replaceNumbers(this.text, (number) =>
-      isPlainNumber(number) ? number : `"${mark}${number}"`,
-    );
-    if (marked === this.text) return JSON.parse(marked);
-    return JSON.parse(marked, (_name, value: unknown) =>
-      typeof value === 'string' && value.startsWith(mark) ? new JsonText(value.slice(mark.length)) : value,
+    return JSON.parse(this.text, (_name, value: unknown, { source = '' }: { source?: string } = {}) =>
+      typeof value === 'number' && !isPlainNumber(source) ? new JsonText(source) : value,
     );
   }
 

@@ -1,6 +1,4 @@
-/**
- * Finds and replaces the tokens of a valid JSON text. `JSON.parse` of Node 20 gives no access to the source of a value.
- */
+/** Finds and replaces the tokens of a valid JSON text. A reviver of `JSON.parse` gets no source text of an object. */
 import { findNumberTextIssue, isPlainNumber, looksPlain, replaceNumbers } from '@spool/contracts';
 
 const string = /"[^"\\]*(?:\\.[^"\\]*)*"/.source;

@@ -15,7 +15,7 @@ import { Threads } from './threads.js';
 import { defaultTimeoutMs, Transport, type CallOptions, type SpoolClientOptions } from './transport.js';
 
 /**
- * The client of Spool's REST API, for Node 20 or later and for browsers.
+ * The client of Spool's REST API, for Node, Bun, Deno and browsers.
  *
  * If Spool refuses a call, the call rejects with a `SpoolProblem`, whose `code` says why. If no response arrives,
  * it rejects with a `SpoolTimeoutError` or a `SpoolConnectionError`. The client retries calls that are safe to

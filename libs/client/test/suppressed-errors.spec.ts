@@ -4,7 +4,7 @@ import { NonRetryableError, PauseLimitKeyError, printableError, RetryAfterError 
 import { failureOf, HandlerTimeoutError } from '../src/worker/errors.js';
 import { settlementOf } from '../src/worker/settlement.js';
 
-/** What `using` throws, as TypeScript builds it for Node 20, if the body and then each disposal fail. */
+/** What `using` throws, as TypeScript builds it for an older target, if the body and then each disposal fail. */
 const using = (...errors: unknown[]) =>
   errors.reduce((suppressed, error) =>
     Object.assign(new Error('An error was suppressed during disposal.'), {

@@ -38,32 +38,26 @@ export const snapshotOf = (task: Readonly<Record<string, unknown>>, options: Cal
 
 /** A call to `tasks.enqueue` that is waiting for its outcome. Only the first `resolve` or `reject` counts. */
 export class PendingCall {
-  readonly result: Promise<EnqueuedTask>;
+  readonly #outcome = Promise.withResolvers<EnqueuedTask>();
+  readonly result = this.#outcome.promise;
   hasEnded = false;
   /** Whether the call was part of a refused batch, and must be sent alone. */
   isSeparated = false;
-  #resolve: ((task: EnqueuedTask) => void) | undefined;
-  #reject: ((error: unknown) => void) | undefined;
 
   constructor(
     readonly task: TaskSnapshot,
     readonly deadline: Deadline,
     readonly headers: CallOptions['headers'],
-  ) {
-    this.result = new Promise((resolve, reject) => {
-      this.#resolve = resolve;
-      this.#reject = reject;
-    });
-  }
+  ) {}
 
   resolve(task: EnqueuedTask): void {
     this.#end();
-    this.#resolve?.(task);
+    this.#outcome.resolve(task);
   }
 
   reject(error: unknown): void {
     this.#end();
-    this.#reject?.(error);
+    this.#outcome.reject(error);
   }
 
   #end(): void {

@@ -4,7 +4,7 @@ import { parseKeepingPayloads, parseWithoutRounding } from '../json-text.js';
 import { replaceData } from '../json-tokens.js';
 import { assertSerializable } from '../json.js';
 import type { NewTask } from '../tasks.js';
-import { bytesOfHex, hexOf, strictTextOf, textOf } from './bytes.js';
+import { hexOf, strictTextOf, textOf } from './bytes.js';
 import { mismatchCode, type OutboxRow, type RefusedTask, type StoredRow } from './table.js';
 
 /** Why a row cannot be sent. The reason is logged, so it never quotes the payload. */
@@ -60,7 +60,7 @@ const findHiddenIssue = (text: string): string | null => {
 };
 
 const threadOf = (hex: string | null, named: unknown): { readonly id: string | null } | Malformed => {
-  const bytes = hex === null ? null : bytesOfHex(hex);
+  const bytes = hex === null ? null : Uint8Array.fromHex(hex);
   const id = bytes === null ? null : strictTextOf(bytes);
   if (named === null)
     return bytes !== null && id === null ? { refusal: 'invalid_encoding: thread_id is not UTF-8.' } : { id };
@@ -135,7 +135,7 @@ export const refusedTaskOf = ({
   const members = parseObject(text ?? '', parseWithoutRounding);
   return {
     task: isTask(members) ? members : { payload: null },
-    threadId: threadHex === null ? null : textOf(bytesOfHex(threadHex)),
+    threadId: threadHex === null ? null : textOf(Uint8Array.fromHex(threadHex)),
     text,
     ...row,
   };

@@ -1,7 +1,7 @@
 import { batchesWithin, limits, utf8Bytes } from '@spool/contracts';
 import { z } from 'zod';
 import type { NewTask } from '../tasks.js';
-import { bytesOfBase64, bytesOfHex, hexOf, textOf } from './bytes.js';
+import { hexOf, textOf } from './bytes.js';
 import type { Dialect, OutboxDriver } from './drivers.js';
 import { Statements, type Slots } from './statements.js';
 
@@ -169,9 +169,9 @@ const weightOf = ({ task_bytes: bytes }: ReadRow): number => (bytes > limits.tas
 
 const storedRowOf = ({ id, queue, thread, task }: ReadRow): StoredRow => ({
   id,
-  queue: textOf(bytesOfHex(queue)),
+  queue: textOf(Uint8Array.fromHex(queue)),
   threadHex: thread,
-  bytes: task === null ? null : bytesOfBase64(task),
+  bytes: task === null ? null : Uint8Array.fromBase64(task),
 });
 
 // Libraries return a BIGINT as a number, a string or a bigint.
@@ -347,7 +347,7 @@ export class OutboxTable<Transaction> {
     return {
       count: rows[0]?.total ?? 0,
       threads: rows.map((found) => ({
-        threadId: textOf(bytesOfHex(found.thread_hex)),
+        threadId: textOf(Uint8Array.fromHex(found.thread_hex)),
         rowId: found.row_id,
         code: found.refusal.replace(/:.*/s, ''),
       })),
