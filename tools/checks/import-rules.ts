@@ -6,6 +6,7 @@ interface Pattern {
   regex?: string;
   group?: string[];
   importNames?: string[];
+  allowTypeImports?: boolean;
   message: string;
 }
 
@@ -206,6 +207,18 @@ const overrides = [
     ),
     message: 'client imports contracts, zod, eventsource-parser and the types of Standard Schema alone.',
   }),
+  restrict(
+    ['libs/client/src/http/**'],
+    {
+      group: allBut('@spool', '@spool/contracts', 'node:*'),
+      message: "The client's transport imports contracts alone.",
+    },
+    {
+      group: ['node:*'],
+      allowTypeImports: true,
+      message: 'Use process.getBuiltinModule, because the client also runs in browsers.',
+    },
+  ),
   restrict(['libs/client/src/testing/**'], {
     group: allBut('zod', '@spool', '@spool/contracts', '@spool/contracts/cron', '@spool/thread-engine'),
     message: 'The Spool in memory imports contracts, thread-engine and zod alone.',

@@ -53,7 +53,7 @@ export const endedEarly = (cause: unknown, progress: string): CommandError =>
     ? new CommandError(progress, exitCodes.interrupted)
     : new CommandError(progress, errorReportOf(cause)?.exitCode ?? exitCodes.refused, { cause });
 
-/** Why a connection failed, in parentheses, such as a certificate or a loop of redirects. Empty for a refused one. */
+/** Why a connection failed, in parentheses, such as an expired certificate. Empty for a refused one. */
 export const reasonOf = (error: Error): string => {
   if (types.Error.isError(error.cause)) return reasonOf(error.cause);
   return error.message === '' || error.message.includes('ECONNREFUSED') ? '' : ` (${error.message})`;

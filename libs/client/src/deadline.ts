@@ -1,4 +1,3 @@
-import { addAbortListener, removeAbortListener } from './abort-listeners.js';
 import { startTimer } from './durations.js';
 import { SpoolTimeoutError } from './errors.js';
 
@@ -17,7 +16,7 @@ export class Deadline {
     this.#endsAtMs = performance.now() + timeoutMs;
     this.#cancelTimer = startTimer(timeoutMs, () => this.#abort(new SpoolTimeoutError(timeoutMs)));
     if (callerSignal?.aborted === true) this.#follow();
-    else addAbortListener(callerSignal, this.#follow);
+    else callerSignal?.addEventListener('abort', this.#follow);
   }
 
   /** Fires with a SpoolTimeoutError, or with the reason of the caller's signal. */
@@ -41,7 +40,7 @@ export class Deadline {
   /** Removes the timer and the listener on the caller's signal. */
   clear(): void {
     this.#cancelTimer();
-    removeAbortListener(this.#callerSignal, this.#follow);
+    this.#callerSignal?.removeEventListener('abort', this.#follow);
   }
 
   #abort(reason: unknown): void {

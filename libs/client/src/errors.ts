@@ -149,9 +149,24 @@ export interface ResponseHead extends Pick<Response, 'ok' | 'status' | 'statusTe
   readonly headers: { get(lowerCaseName: string): string | null };
 }
 
-/** Describes a redirect for an error message. The query is left out, because it may hold a sign-in secret. */
+/** An address for an error message. Its query and its password are left out, because they may be secrets. */
+const shownUrl = ({ origin, pathname }: URL): string => origin + pathname;
+
+/** Describes the redirect that `fetch` has followed. */
 const redirectOf = ({ redirected, url }: ResponseHead): string =>
-  redirected ? ` after a redirect to ${url.replace(/[?#].*/s, '')}` : '';
+  redirected ? ` after a redirect to ${shownUrl(new URL(url))}` : '';
+
+const detailOf = (response: ResponseHead): string => {
+  const { ok, status, headers, url } = response;
+  const received = `The server responded with ${status}${redirectOf(response)}`;
+  if (ok)
+    return `${received}, but not with Spool's response to this call. Check the address, and any gateway before Spool.`;
+  const location = status < 400 ? headers.get('location') : null;
+  const target = location === null ? null : URL.parse(location, url);
+  return target === null
+    ? `${received} without a problem document.`
+    : `${received}, a redirect to ${shownUrl(target)}. The client follows no redirect: use Spool's own address, and check any gateway before Spool.`;
+};
 
 const retryAfterMsOf = ({ headers }: ResponseHead): number | null => {
   const delayMs = parseRetryAfter(headers.get('retry-after'), Date.now());
@@ -160,15 +175,12 @@ const retryAfterMsOf = ({ headers }: ResponseHead): number | null => {
 
 /** The error for a response that is not Spool's answer to this call. The effect of the call is unknown. */
 export const unexpectedAnswer = (response: ResponseHead): SpoolProblem => {
-  const { ok, status, statusText, headers } = response;
-  const received = `The server responded with ${status}${redirectOf(response)}`;
+  const { status, statusText, headers } = response;
   return new SpoolProblem({
     code: 'unexpected_answer',
     status,
     title: statusText,
-    detail: ok
-      ? `${received}, but not with Spool's response to this call. Check the address, and any gateway before Spool.`
-      : `${received} without a problem document.`,
+    detail: detailOf(response),
     requestId: headers.get('x-request-id'),
     errors: [],
     retryAfterMs: retryAfterMsOf(response),

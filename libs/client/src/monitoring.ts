@@ -59,9 +59,9 @@ export class Events {
         }
       } catch (error) {
         if (isOver()) return;
-        // If the stream has connected before, treat a successful response that is not from Spool, such as a maintenance
-        // page, as a temporary outage and reconnect.
-        const isPage = hasConnected && isUnexpectedAnswer(error) && error.status < 300;
+        // If the stream has connected before, treat a page that is not from Spool or a redirect to one, such as a
+        // maintenance page, as a temporary outage and reconnect.
+        const isPage = hasConnected && isUnexpectedAnswer(error) && error.status < 400;
         if (!(hasConnected ? isOutage(error) : isTransient(error)) && !isPage) throw error;
       }
       failures += 1;

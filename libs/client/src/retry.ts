@@ -1,7 +1,7 @@
 import { routes, type Route } from '@spool/contracts';
-import { addAbortListener, removeAbortListener } from './abort-listeners.js';
 import { duration, fromDigits, startTimer } from './durations.js';
 import { SpoolConnectionError, SpoolProblem, SpoolTimeoutError } from './errors.js';
+import { connectTimeoutCode } from './http/pool.js';
 import { isRecord } from './json.js';
 
 /** How idempotent calls are retried. A call never exceeds its timeout. */
@@ -67,12 +67,12 @@ export const wait = (delayMs: number, signal: AbortSignal | undefined): Promise<
   new Promise((resolve) => {
     const end = (): void => {
       cancelTimer();
-      removeAbortListener(signal, end);
+      signal?.removeEventListener('abort', end);
       resolve();
     };
     const cancelTimer = startTimer(delayMs, end);
     if (signal?.aborted === true) end();
-    else addAbortListener(signal, end);
+    else signal?.addEventListener('abort', end);
   });
 
 /**
@@ -159,6 +159,8 @@ const unconnectedCodes: ReadonlySet<unknown> = new Set([
   'ECONNREFUSED',
   'ENOTFOUND',
   'EAI_AGAIN',
+  connectTimeoutCode,
+  // The same timeout in Node's `fetch`.
   'UND_ERR_CONNECT_TIMEOUT',
 ]);
 

@@ -12,11 +12,9 @@ import type { z } from 'zod';
 import { localProblem, problemFrom, SpoolConnectionError, unexpectedAnswer } from './errors.js';
 import { Deadline } from './deadline.js';
 import { fromDigits, positiveDuration } from './durations.js';
-import { endsPrerendering, uncachedFetch } from './http/caching.js';
-import { Connections } from './http/connections.js';
-import { areRequestsWatched, isNodeFetch } from './http/dispatcher.js';
-import { sendOnNode } from './http/node.js';
-import { sendWithFetch, type HttpRequest, type Send } from './http/send.js';
+import { endsPrerendering } from './http/fetch.js';
+import { senderFor } from './http/platform.js';
+import type { HttpRequest, OpenResponse, Sender } from './http/send.js';
 import { sendableBody, type Input } from './json.js';
 import { parseKeepingPayloads, parseWithoutRounding, serialize } from './json-text.js';
 import { guardedLogger } from './logged-errors.js';
@@ -98,14 +96,13 @@ export interface SpoolClientOptions {
    */
   readonly apiKey?: string | undefined;
   /**
-   * Your own `fetch` for all requests. By default, the client uses the global `fetch`, or on Node the connections that
-   * underlie it. The client passes `cache: 'no-store'`, so that no framework caches a response.
+   * Your own `fetch` for all requests. By default, the client uses `node:http` and `node:https` on Node, and the global
+   * `fetch` in Next.js and on other runtimes. It passes `cache: 'no-store'`, so that no framework caches a response,
+   * unless the runtime's `Request` refuses that option.
    *
-   * The client leaves that option out on a runtime whose `Request` refuses it.
-   *
-   * On Node, the client opens new connections after 55 seconds without a request, because a frozen process wakes up
-   * with connections that Spool has closed. If you pass a `fetch` or configure its dispatcher, the connections are up
-   * to your code.
+   * With `node:http`, the client follows no redirect, and ignores a replaced global `fetch` and undici's dispatcher. It
+   * opens new connections after 55 seconds without a request, because a frozen process wakes up with connections that
+   * Spool has closed. If you pass a `fetch`, redirects and connections are up to that function.
    *
    * @see `libs/client/README.md#caveats`
    */
@@ -137,8 +134,8 @@ export interface SpoolClientOptions {
   /**
    * Whether concurrent calls of `tasks.enqueue` for one queue share a request.
    *
-   * - By default, the client merges calls on Node. It does not merge them if your code watches each request, through
-   *   `middleware`, a custom `fetch` or dispatcher, or tracing such as OpenTelemetry.
+   * - By default, the client merges calls on Node. It does not merge them in Next.js, with `middleware` or the option
+   *   `fetch`, or once a tracer such as OpenTelemetry has added a `traceparent` to one of its requests.
    * - With `false`, every call is a separate request. Use this value if a gateway blocks the route `/tasks/batch`.
    * - With `true`, the client merges calls even in a browser or with middleware, and your middleware then sees
    *   batches. Give each task its own `traceparent`, or else the task gets the trace of the batch.
@@ -281,6 +278,16 @@ async function* itemsOf(first: Promise<unknown>, pageAt: (cursor: string) => Pro
   }
 }
 
+async function* textsOf(response: OpenResponse, keepsBom: boolean): AsyncGenerator<string, void> {
+  const decoder = new TextDecoder('utf-8', { ignoreBOM: keepsBom });
+  try {
+    for (let bytes = await response.read(); bytes !== undefined; bytes = await response.read())
+      yield decoder.decode(bytes, { stream: true });
+  } catch (cause) {
+    throw new SpoolConnectionError('The connection to Spool broke.', { cause });
+  }
+}
+
 const asksForExactNumbers = (headers: Call['headers']): boolean =>
   Object.keys(headers).some((name) => name.toLowerCase() === numbersHeader);
 
@@ -303,8 +310,7 @@ export class Transport {
   readonly #warn: Warn;
   readonly #url: string;
   readonly #apiKey: string | undefined;
-  readonly #fetch: typeof fetch;
-  readonly #sendRequest: Send;
+  readonly #sender: Sender;
   readonly #timeoutMs: number;
   readonly #retry: RetryPolicy;
   readonly #generatesKeys: boolean;
@@ -313,18 +319,12 @@ export class Transport {
   readonly #logger: Logger;
   readonly #parse: (text: string) => unknown;
   readonly #merging: boolean | 'unless-watched';
-  readonly #connections: Connections | null;
   #hasReachedSpool = false;
 
   constructor(options: SpoolClientOptions) {
     this.#url = options.url.replace(/\/+$/, '');
     this.#apiKey = options.apiKey;
-    this.#fetch = uncachedFetch(options.fetch);
-    const viaFetch = sendWithFetch(this.#fetch);
-    const usesNodeFetch = options.fetch === undefined && isNodeFetch(globalThis.fetch);
-    this.#connections =
-      options.fetch === undefined || isNodeFetch(options.fetch) ? Connections.to(this.#url) : null;
-    this.#sendRequest = usesNodeFetch ? sendOnNode(viaFetch, Connections.to(this.#url)) : viaFetch;
+    this.#sender = senderFor(this.#url, options.fetch);
     this.#timeoutMs = positiveDuration('timeoutMs', options.timeoutMs ?? defaultTimeoutMs);
     this.#retry = retryPolicyOf(options.retry);
     this.#generatesKeys = options.retry !== false && options.retry?.idempotencyKeys === true;
@@ -333,8 +333,7 @@ export class Transport {
     this.#logger = guardedLogger(options.logger ?? silentLogger);
     this.#warn = warningsTo(options.logger);
     this.#parse = parserOf(options.json);
-    this.#merging =
-      options.mergeEnqueues ?? (usesNodeFetch && this.#middleware.length === 0 && 'unless-watched');
+    this.#merging = options.mergeEnqueues ?? (this.#middleware.length === 0 && 'unless-watched');
   }
 
   /** Whether any call has succeeded yet, which shows that the URL is correct. */
@@ -348,7 +347,7 @@ export class Transport {
    */
   get mergesEnqueues(): boolean {
     if (this.#merging === false || hasIdempotencyKey(this.#headers ?? {})) return false;
-    return this.#merging !== 'unless-watched' || !areRequestsWatched();
+    return this.#merging !== 'unless-watched' || this.#sender.allowsMerging;
   }
 
   /** Adds a random `Idempotency-Key` header, unless the call or the client already sets one. */
@@ -463,32 +462,20 @@ export class Transport {
       contentType = 'text/event-stream',
     }: { readonly query?: QueryParameters; readonly contentType?: string } = {},
   ): AsyncGenerator<string, void> {
-    const init: RequestInit = {
+    const request = {
       method: route.method,
-      credentials: 'same-origin',
+      url: `${this.#url}${fillPath(route.path, {})}${queryString(query)}`,
       headers: this.#withDefaults({ ...this.#headers, ...options.headers }, false),
-      signal: options.signal ?? null,
+      body: null,
     };
-    const response = await this.#connected(options.signal, () =>
-      this.#fetch(`${this.#url}${fillPath(route.path, {})}${queryString(query)}`, init),
-    );
-    if (!response.ok) throw problemFrom(response, await response.text());
-    if (response.headers.get('content-type')?.includes(contentType) !== true) {
-      await response.body?.cancel().catch(() => undefined);
-      throw unexpectedAnswer(response);
-    }
-    const decoder = new TextDecoder('utf-8', { ignoreBOM: contentType === 'text/csv' });
-    const reader: ReadableStreamDefaultReader<Uint8Array> | undefined = response.body?.getReader();
+    const response = await this.#connected(options.signal, () => this.#sender.open(request, options.signal));
+    const { head } = response;
     try {
-      for (;;) {
-        const read = await reader?.read().catch((cause: unknown) => {
-          throw new SpoolConnectionError('The connection to Spool broke.', { cause });
-        });
-        if (read === undefined || read.done) return;
-        yield decoder.decode(read.value, { stream: true });
-      }
+      if (!head.ok) throw problemFrom(head, (await Array.fromAsync(textsOf(response, false))).join(''));
+      if (head.headers.get('content-type')?.includes(contentType) !== true) throw unexpectedAnswer(head);
+      yield* textsOf(response, contentType === 'text/csv');
     } finally {
-      await reader?.cancel().catch(() => undefined);
+      response.close();
     }
   }
 
@@ -522,7 +509,7 @@ export class Transport {
   }
 
   async #send(asked: Asked, request: HttpRequest, deadline: Deadline): Promise<unknown> {
-    const { head, text } = await this.#connected(deadline, () => this.#sendRequest(request, deadline));
+    const { head, text } = await this.#connected(deadline, () => this.#sender.send(request, deadline));
     const result = resultOf(asked, head, text, this.#parse);
     if (
       request.body !== null &&
@@ -540,7 +527,7 @@ export class Transport {
    */
   async #connected<Value>(signal: AbortSignal | Deadline | undefined, send: () => Promise<Value>) {
     try {
-      return await (this.#connections?.use(send) ?? send());
+      return await send();
     } catch (cause) {
       if (signal?.aborted === true) throw signal.reason;
       if (endsPrerendering(cause)) throw cause;

@@ -1,16 +1,17 @@
-import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { SpoolClient, SpoolConnectionError } from '../src/index.js';
 import { MemorySpool } from '../src/testing/memory-spool.js';
 
-afterEach(() => void jest.restoreAllMocks());
+afterEach(() => {
+  jest.restoreAllMocks();
+  delete process.env['NEXT_RUNTIME'];
+});
 
 const url = 'http://spool.invalid';
 
-/** Replaces the global `fetch`, as a framework does. */
+/** Replaces the global `fetch`, as Next.js does. */
 const setUp = (respond: typeof fetch = new MemorySpool({ queues: { q: {} } }).fetch) => {
+  process.env['NEXT_RUNTIME'] = 'nodejs';
   const send = jest.spyOn(globalThis, 'fetch').mockImplementation(respond);
   return { send, modes: () => send.mock.calls.map(([, init]) => init?.cache) };
 };
@@ -55,15 +56,11 @@ describe("A framework's fetch", () => {
     expect(send).toHaveBeenCalledTimes(4);
   });
 
-  it('is used by an older client only if it is that of Next.js', async () => {
-    const server = createServer((_request, response) => response.end('{"status":"ok"}'));
-    await once(server.listen(0, '127.0.0.1'), 'listening');
-    const { health } = new SpoolClient({ url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` });
-    const { send, modes } = setUp();
-    await health.ready().finally(() => server.close().closeAllConnections());
-    expect(modes()).toEqual([]);
-    Object.assign(send, { __nextPatched: true });
-    await health.ready();
+  it('is used by a client from before the replacement', async () => {
+    process.env['NEXT_RUNTIME'] = 'nodejs';
+    const { tasks } = new SpoolClient({ url });
+    const { modes } = setUp();
+    await tasks.enqueue('q', { payload: 1 });
     expect(modes()).toEqual(['no-store']);
   });
 

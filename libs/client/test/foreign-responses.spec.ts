@@ -42,12 +42,13 @@ describe('A response', () => {
     expect(await client.tasks.enqueue('orders', { payload: 1 })).toEqual(task);
   });
 
-  it('counts after a redirect that keeps the call', async () => {
+  it("counts after a redirect that the program's fetch follows", async () => {
     server.respondWith((response, request) => {
       if (request.url === '/moved') return json(200, { id: '1', status: 'ok' })(response, request);
       response.writeHead(307, { location: '/moved' }).end();
     });
-    expect(await client.tasks.complete('1', { leaseToken: '7' })).toEqual({ id: '1', status: 'ok' });
+    const { tasks } = client.child({ fetch });
+    expect(await tasks.complete('1', { leaseToken: '7' })).toEqual({ id: '1', status: 'ok' });
   });
 
   it('of a sign-in page names the page without its query, also for the events', async () => {
@@ -55,7 +56,10 @@ describe('A response', () => {
       if (url.startsWith('/sign-in')) response.writeHead(200, { 'content-type': 'text/html' }).end('<html>');
       else response.writeHead(302, { location: '/sign-in?state=secret' }).end();
     });
-    await expect(enqueueTwo()).rejects.toThrow(`after a redirect to ${server.url}/sign-in, but not`);
+    await expect(enqueueTwo()).rejects.toThrow(`a redirect to ${server.url}/sign-in. `);
+    await expect(client.child({ fetch }).tasks.get('1')).rejects.toThrow(
+      `after a redirect to ${server.url}/sign-in, but not`,
+    );
     await expect(client.events.follow().next()).rejects.toMatchObject({ code: 'unexpected_answer' });
   });
 });

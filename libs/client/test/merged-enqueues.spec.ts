@@ -1,4 +1,3 @@
-import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { SpoolClient, SpoolConnectionError, SpoolProblem, SpoolTimeoutError } from '../src/index.js';
@@ -282,14 +281,6 @@ describe('The option mergeEnqueues', () => {
   ])('with %j merges: %s', async (options, merges) => {
     expect(await burst(clientWith().child(options), 5)).toEqual(range(5));
     expect(server.requests.some(isBatch)).toBe(merges);
-  });
-
-  it('is off by default while tracing adds a header to each request', async () => {
-    const client = clientWith();
-    const trace = ({ request }) => void request.addHeader('traceparent', 'mine');
-    subscribe('undici:request:create', trace);
-    await burst(client, 5).finally(() => unsubscribe('undici:request:create', trace));
-    expect(server.requests.map(({ headers }) => headers['traceparent'])).toEqual(range(5).map(() => 'mine'));
   });
 
   it('shows middleware the batch, and works with a MemorySpool', async () => {

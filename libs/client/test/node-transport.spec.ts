@@ -1,15 +1,23 @@
-import { execFile, execFileSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  createServer,
+  setGlobalProxyFromEnv,
+  type IncomingMessage,
+  type Server,
+  type ServerResponse,
+} from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
-import type { AddressInfo } from 'node:net';
+import { connect, createServer as createTcpServer, type AddressInfo, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
-import { brotliCompressSync, deflateRawSync, deflateSync, gzipSync } from 'node:zlib';
+import { brotliCompressSync, deflateSync, gzipSync, zstdCompressSync } from 'node:zlib';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
+import { makeCertificate } from '@spool/test-bed/support/certificates.js';
 import { SpoolClient, SpoolTimeoutError, type SpoolClientOptions } from '../src/index.js';
 import { hadNoEffect } from '../src/retry.js';
 
@@ -26,10 +34,11 @@ const result = {
 };
 const json = JSON.stringify(result);
 const succeed: Respond = (response) => response.end(json);
-const servers: Server[] = [];
+const cleanUps: (() => unknown)[] = [];
 
 const listen = async (server: Server, host = '127.0.0.1'): Promise<number> => {
-  servers.push(server);
+  server.on('connection', (socket) => cleanUps.push(() => socket.destroy()));
+  cleanUps.push(() => server.close());
   await once(server.listen(0, host), 'listening');
   return (server.address() as AddressInfo).port;
 };
@@ -48,7 +57,7 @@ const serve = async (respond: Respond, host?: string) => {
 
 afterEach(() => {
   jest.restoreAllMocks();
-  for (const server of servers.splice(0)) server.close().closeAllConnections();
+  for (const cleanUp of cleanUps.splice(0)) cleanUp();
 });
 
 const enqueue = (options: SpoolClientOptions, signal?: AbortSignal) =>
@@ -58,24 +67,14 @@ const enqueue = (options: SpoolClientOptions, signal?: AbortSignal) =>
     signal && { signal },
   );
 
-const chainOf = (error: unknown): unknown[] => {
-  if (typeof error !== 'object' || error === null) return [];
-  const { name, message, code, status, title, requestId, retryAfterMs, cause } = error as Record<
-    string,
-    unknown
-  >;
-  return [{ name, message, code, status, title, requestId, retryAfterMs }, ...chainOf(cause)];
-};
-
-/** Makes a call with and without `fetch`, and expects the same outcome and the same requests. */
-const compared = async (options: SpoolClientOptions, requests: unknown[] = []): Promise<unknown> => {
-  const run = async (used: SpoolClientOptions) => ({
-    outcome: await enqueue(used).catch(chainOf),
-    requests: requests.splice(0),
-  });
-  const direct = await run(options);
-  expect(direct).toEqual(await run({ ...options, fetch }));
-  return direct.outcome;
+/** Returns a function that fires the timer for connecting, if that is still running. */
+const controlConnectTime = () => {
+  const [started, cleared] = [jest.spyOn(globalThis, 'setTimeout'), jest.spyOn(globalThis, 'clearTimeout')];
+  return (): void => {
+    const index = started.mock.calls.findIndex(([, delayMs]) => delayMs === 10_000);
+    const isCleared = cleared.mock.calls.some(([timer]) => timer === started.mock.results[index].value);
+    if (!isCleared) started.mock.calls[index][0]();
+  };
 };
 
 const encoded =
@@ -83,14 +82,7 @@ const encoded =
   (response) =>
     response.writeHead(200, { 'Content-Encoding': coding }).end(body);
 
-const redirect =
-  (status: number, location: string, then = succeed): Respond =>
-  (response, request) =>
-    request.url?.startsWith('/v1') === true
-      ? response.writeHead(status, { location }).end()
-      : then(response, request);
-
-describe('a call on Node, compared with fetch', () => {
+describe('a call on Node', () => {
   it.each<[string, Respond]>([
     ['a plain response', succeed],
     ['a byte order mark', (response) => response.end(`\uFEFF${json}`)],
@@ -106,92 +98,200 @@ describe('a call on Node, compared with fetch', () => {
       },
     ],
     ['gzip', encoded('gzip', gzipSync(json))],
-    ['gzip without its trailer', encoded('gzip', gzipSync(json).subarray(0, -8))],
     ['deflate', encoded('deflate', deflateSync(json))],
-    ['raw deflate', encoded('deflate', deflateRawSync(json))],
-    ['two codings', encoded('GZIP, br', brotliCompressSync(gzipSync(json)))],
+    ['Brotli', encoded('BR', brotliCompressSync(json))],
+    ['Zstandard', encoded('zstd', zstdCompressSync(json))],
     ['an unknown coding', encoded('identity', json)],
-    ...[301, 302, 303, 307, 308].map((status): [string, Respond] => [
-      `${status}`,
-      redirect(status, '/moved?a=1'),
-    ]),
   ])('reads %s', async (_, respond) => {
-    const { url, requests } = await serve(respond);
-    expect(await compared({ url }, requests)).toEqual(result);
+    const { url } = await serve(respond);
+    expect(await enqueue({ url })).toEqual(result);
   });
 
-  it.each<[string, Respond, string]>([
-    ['a closed connection', (response) => response.destroy(), 'UND_ERR_SOCKET'],
-    ['a reset', (response) => response.socket?.resetAndDestroy(), 'ECONNRESET'],
+  const lost = (code: string) => ({ name: 'SpoolConnectionError', cause: { code } });
+  const truncated =
+    (headers: object): Respond =>
+    (response) =>
+      response
+        .writeHead(200, { 'content-length': 99, ...headers })
+        .write(gzipSync(json).subarray(0, 20), () => response.destroy());
+
+  it.each<[string, Respond, object]>([
+    ['a closed connection', (response) => response.destroy(), lost('ECONNRESET')],
+    ['a reset', (response) => response.socket?.resetAndDestroy(), lost('ECONNRESET')],
+    ['a truncated body', truncated({}), lost('ECONNRESET')],
+    ['truncated gzip', truncated({ 'content-encoding': 'gzip' }), lost('ECONNRESET')],
+    ['broken gzip', encoded('gzip', json), lost('Z_DATA_ERROR')],
+    ['an empty gzip body', encoded('gzip', ''), { code: 'unexpected_answer' }],
     [
-      'a truncated body',
-      (response) => response.writeHead(200, { 'content-length': 99 }).write('{', () => response.destroy()),
-      'terminated',
+      "a proxy's demand for credentials",
+      (response) => response.writeHead(407).end(),
+      { name: 'SpoolConnectionError' },
     ],
-    ['broken gzip', encoded('gzip', json), 'Z_DATA_ERROR'],
-    ['an empty gzip body', encoded('gzip', ''), 'unexpected_answer'],
     [
       "a gateway's page",
       (response) => response.writeHead(503, { 'Retry-After': 2, 'X-Request-Id': ['a', 'b'] }).end('down'),
-      '"requestId":"a, b","retryAfterMs":2000',
+      { status: 503, requestId: 'a, b', retryAfterMs: 2_000 },
     ],
-    [
-      'a redirect to a page',
-      redirect(302, '/in?secret', (response) => response.end('hi')),
-      'after a redirect',
-    ],
-    ['a redirect without a target', (response) => response.writeHead(302).end(), 'responded with 302'],
-    ['a redirect to another scheme', redirect(307, `data:,{}`), 'scheme'],
-    ['a misdirected request', (response) => response.writeHead(421).end(), 'responded with 421'],
-  ])('fails on %s', async (_, respond, expected) => {
+    ['a redirect without a target', (response) => response.writeHead(302).end(), { status: 302 }],
+  ])('fails on %s, which may have had an effect', async (_, respond, expected) => {
     const { url, requests } = await serve(respond);
-    expect(JSON.stringify(await compared({ url }, requests))).toContain(expected);
+    const error = await enqueue({ url, retry: {} }).catch((thrown) => thrown);
+    expect(error).toMatchObject(expected);
+    expect(requests).toHaveLength(1);
   });
 
-  it('keeps the key from another origin', async () => {
-    const other = await serve((response, { headers }) => response.end(headers.authorization ?? json));
-    const { url } = await serve(redirect(307, other.url));
-    expect(await compared({ url }, other.requests)).toEqual(result);
+  it.each([301, 302, 303, 307, 308])('follows no redirect %i, and names its target', async (status) => {
+    const location = 'https://ann:secret@spool.invalid/moved?state=secret';
+    const { url } = await serve((response) => response.writeHead(status, { location }).end());
+    await expect(enqueue({ url })).rejects.toMatchObject({
+      code: 'unexpected_answer',
+      detail: expect.stringContaining(`${status}, a redirect to https://spool.invalid/moved. `),
+    });
   });
 
-  it.each<Record<string, string>>([
-    { 'User-Agent': 'mine', 'accept-encoding': 'identity' },
-    { Authorization: 'Bearer other' },
-    { 'x-a': ' padded\n', 'x-b': '' },
-    { 'x-a': 'é' },
-    { 'x-a': 'ž😀' },
-    { 'x-a': 'a\r\nx-b: b' },
-    { 'x a': 'a' },
-    { 'if-match': '"1"' },
-  ])('treats the headers %j alike', async (headers) => {
+  it.each([
+    [{}, { 'user-agent': 'node', 'accept-encoding': 'identity', authorization: 'Bearer key' }],
+    [{ apiKey: 'from-a-file\n' }, { authorization: 'Bearer from-a-file' }],
+    [
+      { headers: { 'User-Agent': 'mine', Authorization: 'Basic a' } },
+      { 'user-agent': 'mine', authorization: 'Basic a' },
+    ],
+    [{ headers: { 'x-a': 'é', 'x-b': '', 'x-c': 7 } }, { 'x-a': 'é', 'x-b': '', 'x-c': '7' }],
+    [{ headers: { Host: 'other', 'Content-Length': '1' } }, { host: expect.stringContaining('127.0.0.1:') }],
+  ])('with %j sends the headers %j', async (options: Partial<SpoolClientOptions>, headers) => {
     const { url, requests } = await serve(succeed);
-    expect(await compared({ url, headers }, requests)).toBeDefined();
+    await enqueue({ url, ...options });
+    expect(requests).toMatchObject([{ headers, body: '{"payload":"ž😀"}' }]);
   });
+
+  it.each([{ 'x-a': 'ž😀' }, { 'x-a': 'a\r\nx-b: b' }, { 'x a': 'a' }])(
+    'refuses the header %j',
+    async (headers) => {
+      const { url, requests } = await serve(succeed);
+      await expect(enqueue({ url, headers })).rejects.toMatchObject({ name: 'SpoolConnectionError' });
+      expect(requests).toEqual([]);
+    },
+  );
 
   it('refuses an address that is none, or has a password', async () => {
     const { port } = await serve(succeed);
-    for (const url of ['', `http://a:b@127.0.0.1:${port}`])
-      expect(JSON.stringify(await compared({ url }))).toContain('SpoolConnectionError');
+    for (const url of ['', `localhost:${port}`, `http://a:b@127.0.0.1:${port}`])
+      await expect(enqueue({ url })).rejects.toMatchObject({
+        name: 'SpoolConnectionError',
+        cause: { message: expect.stringContaining('must begin with http://') },
+      });
   });
 
   it('knows that a refused connection had no effect', async () => {
     const { server, url } = await serve(succeed);
     await once(server.close(), 'close');
-    expect(JSON.stringify(await compared({ url }))).toContain('ECONNREFUSED');
     expect(await enqueue({ url }).catch(hadNoEffect)).toBe(true);
   });
 
-  it('reaches localhost', async () => {
-    const { port } = await serve(succeed);
-    expect(await compared({ url: `http://localhost:${port}` })).toEqual(result);
+  it('knows that a handshake that times out had no effect', async () => {
+    const server = createTcpServer();
+    const url = `https://127.0.0.1:${await listen(server)}`;
+    const passConnectTime = controlConnectTime();
+    const outcome = enqueue({ url }).catch(hadNoEffect);
+    await once(server, 'connection');
+    passConnectTime();
+    expect(await outcome).toBe(true);
+  });
+
+  it('has no timeout for connecting once it is connected', async () => {
+    const { url } = await serve((response) => {
+      passConnectTime();
+      response.end(json);
+    });
+    const passConnectTime = controlConnectTime();
+    expect(await enqueue({ url })).toEqual(result);
+  });
+
+  it('reaches localhost, under a path', async () => {
+    const { port, requests } = await serve(succeed);
+    await enqueue({ url: `http://localhost:${port}/my spool/` });
+    expect(requests).toMatchObject([{ url: '/my%20spool/v1/queues/q/tasks' }]);
+  });
+
+  it('is not merged with others while a tracer gives each request its traceparent', async () => {
+    const { url, requests } = await serve(succeed);
+    const trace = ({ request }) => void request.setHeader('traceparent', 'mine');
+    subscribe('http.client.request.created', trace);
+    cleanUps.push(() => unsubscribe('http.client.request.created', trace));
+    const { tasks } = new SpoolClient({ url });
+    await Promise.all([1, 2, 3].map((payload) => tasks.enqueue('q', { payload })));
+    expect(requests.map(({ headers }) => headers.traceparent)).toEqual(['mine', 'mine', 'mine']);
+  });
+
+  it('follows a proxy that the program sets later, with its password', async () => {
+    const [spool, proxy] = [await serve(succeed), await serve(succeed)];
+    await enqueue({ url: spool.url });
+    cleanUps.push(setGlobalProxyFromEnv({ HTTP_PROXY: `http://a:b@127.0.0.1:${proxy.port}` }));
+    await enqueue({ url: spool.url });
+    expect(proxy.requests).toMatchObject([
+      { url: `${spool.url}/v1/queues/q/tasks`, headers: { 'proxy-authorization': 'Basic YTpi' } },
+    ]);
+  });
+});
+
+describe('a stream on Node', () => {
+  const lines = { 'content-type': 'text/csv' };
+  const exportOf = (url: string, options = {}) =>
+    new SpoolClient({ url }).deadTasks.export({ format: 'csv' }, options);
+
+  it('is decompressed', async () => {
+    const { url } = await serve((response) =>
+      response.writeHead(200, { ...lines, 'content-encoding': 'gzip' }).end(gzipSync('a\n')),
+    );
+    expect(await Array.fromAsync(exportOf(url))).toEqual(['a\n']);
+  });
+
+  it.each(['return', 'abort'])('closes its connection at the %s', async (ending) => {
+    let closed: Promise<unknown> | undefined;
+    const { url } = await serve((response) => {
+      closed = once(response, 'close');
+      response.writeHead(200, lines).write('a\n');
+    });
+    const controller = new AbortController();
+    const stream = exportOf(url, { signal: controller.signal });
+    await stream.next();
+    const end = (ending === 'return' ? stream.return() : stream.next()).catch((reason) => reason);
+    if (ending === 'abort') controller.abort('enough');
+    expect(await end).toEqual(ending === 'abort' ? 'enough' : { done: true });
+    await closed;
+  });
+
+  it('fails if its connection breaks between two reads', async () => {
+    const { url, server } = await serve((response) => response.writeHead(200, lines).write('a\n'));
+    const stream = exportOf(url);
+    await stream.next();
+    server.closeAllConnections();
+    await expect(stream.next()).rejects.toMatchObject({ name: 'SpoolConnectionError' });
   });
 });
 
 describe('the connection of a call on Node', () => {
+  it.each([
+    ['timeout=72', 55_000],
+    ['timeout=5, max=100', 3_000],
+    ['max=100', 4_000],
+    ['timeout=2', 'closed'],
+  ])('after "Keep-Alive: %s" has the idle time %s', async (hint, idleMs) => {
+    const { url } = await serve((response) => response.setHeader('keep-alive', hint).end(json));
+    let socket: Socket | undefined;
+    const note = (message) => void (socket = message.socket);
+    subscribe('net.client.socket', note);
+    await enqueue({ url }).finally(() => unsubscribe('net.client.socket', note));
+    await new Promise((resolve) => setImmediate(resolve));
+    expect(socket?.destroyed ? 'closed' : socket?.timeout).toBe(idleMs);
+  });
+
   it('is replaced after the server has closed it', async () => {
-    const { url, requests } = await serve((response, { socket }) => response.end(json, () => socket.end()));
+    const { server, url, requests } = await serve((response, { socket }) =>
+      response.end(json, () => socket.end()),
+    );
     const closed = new Promise((resolve) => {
-      servers[0]?.once('connection', (socket) => socket.once('close', resolve));
+      server.once('connection', (socket) => socket.once('close', resolve));
     });
     await enqueue({ url });
     await closed;
@@ -257,17 +357,12 @@ describe('a process that was frozen', () => {
   });
 });
 
-/** Globals and the environment belong to a process. The program prints how its call went, and must end by itself. */
-const wayOfCall = async (url: string, { before = '', after = '', env = {} } = {}): Promise<string> => {
+/** The environment belongs to a process. The program prints how its call went, and must end by itself. */
+const outcomeOf = async (url: string, env = {}): Promise<string> => {
   const program = `
-    ${before}
     const { SpoolClient } = await import('@spool/client');
-    ${after}
-    let way = 'direct';
-    const read = Response.prototype.text;
-    Response.prototype.text = function () { way = 'fetch'; return read.call(this); };
     const call = new SpoolClient({ url: '${url}', retry: false }).tasks.enqueue('q', { payload: 1 });
-    console.log(await call.then(() => way, (error) => error.cause.cause.code));`;
+    console.log(await call.then(({ state }) => state, (error) => error.cause.code));`;
   const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '-e', program], {
     env: { ...process.env, ...env },
   });
@@ -275,41 +370,55 @@ const wayOfCall = async (url: string, { before = '', after = '', env = {} } = {}
 };
 
 describe('a program on Node @nightly', () => {
-  const wrap = 'const real = fetch; globalThis.fetch = function fetch(...all) { return real(...all); };';
-  const dispatcher = (made: string) =>
-    `new Headers();
-    const keys = [2, 1].map((n) => Symbol.for('undici.globalDispatcher.' + n)).filter((key) => key in globalThis);
-    const Agent = globalThis[keys[0]].constructor;
-    for (const key of keys) globalThis[key] = new ${made};`;
+  const serveSecurely = async () => {
+    const pair = await makeCertificate();
+    const folder = mkdtempSync(path.join(tmpdir(), 'spool-client-'));
+    cleanUps.push(() => rmSync(folder, { recursive: true }));
+    writeFileSync(path.join(folder, 'cert'), pair.cert);
+    const server = createSecureServer({ keepAliveTimeout: 600_000, ...pair }, (_, response) =>
+      response.end(json),
+    );
+    const port = await listen(server);
+    return {
+      port,
+      url: `https://localhost:${port}`,
+      trust: { NODE_EXTRA_CA_CERTS: path.join(folder, 'cert') },
+    };
+  };
+
+  it('trusts a certificate only through NODE_EXTRA_CA_CERTS, and ends beside its idle connection', async () => {
+    const { url, trust } = await serveSecurely();
+    expect([await outcomeOf(url), await outcomeOf(url, trust)]).toEqual([
+      'DEPTH_ZERO_SELF_SIGNED_CERT',
+      'ready',
+    ]);
+  }, 30_000);
 
   it.each([
-    ['nothing replaced', {}, 'direct'],
-    ['fetch wrapped before the import', { before: wrap }, 'fetch'],
-    ['fetch proxied after the import', { after: 'globalThis.fetch = new Proxy(fetch, {});' }, 'fetch'],
-    ['a configured dispatcher', { before: dispatcher('Agent({ connections: 1 })') }, 'fetch'],
-    ['an interceptor', { after: dispatcher('Agent().compose((next) => (a, b) => next(a, b))') }, 'fetch'],
+    ['https_proxy', '', 1],
+    ['http_proxy', '', 1],
+    ['https_proxy', 'other localhost', 0],
   ])(
-    'calls with %s, and ends beside its idle connection',
-    async (_, setUp, way) => {
-      const { server, url } = await serve(succeed);
-      server.keepAliveTimeout = 600_000;
-      expect(await wayOfCall(url, setUp)).toBe(way);
+    'follows %s and no_proxy=%s with NODE_USE_ENV_PROXY',
+    async (variable, hosts, count) => {
+      const { port, url, trust } = await serveSecurely();
+      let tunnels = 0;
+      const proxy = createServer().on('connect', (_, socket) => {
+        tunnels += 1;
+        const target = connect(port, '127.0.0.1', () => socket.write('HTTP/1.1 200 OK\r\n\r\n'));
+        socket.on('error', () => target.destroy()).pipe(target);
+        target.on('error', () => socket.destroy()).pipe(socket);
+      });
+      const none = { https_proxy: '', HTTPS_PROXY: '', NO_PROXY: '' };
+      const env = {
+        ...none,
+        ...trust,
+        NODE_USE_ENV_PROXY: '1',
+        no_proxy: hosts,
+        [variable]: `http://127.0.0.1:${await listen(proxy)}`,
+      };
+      expect([await outcomeOf(url, env), tunnels]).toEqual(['ready', count]);
     },
-    60_000,
+    30_000,
   );
-
-  it('trusts a certificate only through NODE_EXTRA_CA_CERTS', async () => {
-    const folder = mkdtempSync(path.join(tmpdir(), 'spool-client-'));
-    try {
-      const [key, cert] = [path.join(folder, 'key'), path.join(folder, 'cert')];
-      const request = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost';
-      execFileSync('openssl', [...request.split(' '), '-keyout', key, '-out', cert], { stdio: 'ignore' });
-      const pair = { key: readFileSync(key), cert: readFileSync(cert) };
-      const url = `https://localhost:${await listen(createSecureServer(pair, (_, response) => response.end(json)))}`;
-      expect(await wayOfCall(url)).toBe('DEPTH_ZERO_SELF_SIGNED_CERT');
-      expect(await wayOfCall(url, { env: { NODE_EXTRA_CA_CERTS: cert } })).toBe('direct');
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
-  }, 60_000);
 });

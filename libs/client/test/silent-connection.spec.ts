@@ -34,21 +34,15 @@ afterEach(() => {
 const startGateway = async () => {
   const { connect } = tls;
   jest.spyOn(tls, 'connect').mockImplementation((options) => connect({ ...options, ca: pair.cert }));
-  const versions: string[] = [];
   let silentPort: number | undefined;
   let controller: AbortController;
-  const server = createSecureServer(
-    { allowHTTP1: true, ...pair },
-    ({ url, socket, httpVersion }, response) => {
-      if (url.startsWith('/old/')) return void response.writeHead(307, { location: url.slice(4) }).end();
-      if (url === '/') return void response.end();
-      versions.push(httpVersion);
-      silentPort ??= socket.remotePort;
-      if (socket.remotePort === silentPort) controller.abort('silent');
-      else if (url.includes('/export')) response.writeHead(200, { 'content-type': 'text/csv' }).end();
-      else response.end(JSON.stringify(enqueued));
-    },
-  );
+  const server = createSecureServer({ allowHTTP1: true, ...pair }, ({ url, socket }, response) => {
+    if (url === '/') return void response.end();
+    silentPort ??= socket.remotePort;
+    if (socket.remotePort === silentPort) controller.abort('silent');
+    else if (url.includes('/export')) response.writeHead(200, { 'content-type': 'text/csv' }).end();
+    else response.end(JSON.stringify(enqueued));
+  });
   server.on('connection', (socket: Socket) => cleanUps.push(() => socket.destroy()));
   cleanUps.push(() => server.close());
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -59,7 +53,7 @@ const startGateway = async () => {
       (error: unknown) => error,
     );
   };
-  return { url: `https://localhost:${(server.address() as AddressInfo).port}`, versions, outcomeOf };
+  return { url: `https://localhost:${(server.address() as AddressInfo).port}`, outcomeOf };
 };
 
 const enqueue = (options: SpoolClientOptions) => (signal: AbortSignal) =>
@@ -69,9 +63,6 @@ describe('a silent connection to a gateway with HTTP/2', () => {
   it.each<[string, (url: string) => (signal: AbortSignal) => Promise<unknown>]>([
     ['a plain call', (url) => enqueue({ url })],
     ['a call with middleware', (url) => enqueue({ url, middleware: [(_, next) => next()] })],
-    ['a call with an unusual header', (url) => enqueue({ url, headers: { 'x-a': 'é' } })],
-    ['a redirected call', (url) => enqueue({ url: `${url}/old` })],
-    ["a call with Node's own fetch", (url) => enqueue({ url, fetch })],
     [
       'a stream',
       (url) => (signal) => new SpoolClient({ url }).deadTasks.export({ format: 'csv' }, { signal }).next(),
@@ -86,38 +77,5 @@ describe('a silent connection to a gateway with HTTP/2', () => {
     await (await fetch(url)).text();
     const call = enqueue({ url });
     expect([await outcomeOf(call), await outcomeOf(call)]).toEqual(['silent', 'answered']);
-  });
-});
-
-describe('the protocol of a call', () => {
-  it("is left to a program's fetch", async () => {
-    const { url, outcomeOf } = await startGateway();
-    const own = jest.fn<typeof fetch>((address, init) => fetch(address, init));
-    await outcomeOf(enqueue({ url, fetch: own }));
-    expect(own.mock.calls.map(([, init]) => 'dispatcher' in init)).toEqual([false]);
-  });
-
-  it.each<[string, (Agent) => object]>([
-    ['an option', (Agent) => new Agent({ allowH2: true })],
-    [
-      'a factory',
-      (Agent) => new Agent({ factory: (_, options) => new Agent({ allowH2: true, ...options }) }),
-    ],
-  ])("is left to a program's dispatcher with %s", async (_, make) => {
-    const { url, versions, outcomeOf } = await startGateway();
-    Reflect.get(globalThis, 'Headers');
-    const keys = [2, 1]
-      .map((n) => Symbol.for(`undici.globalDispatcher.${n}`))
-      .filter((key) => key in globalThis);
-    const agent = make(globalThis[keys[0]].constructor);
-    for (const key of keys) {
-      const original = globalThis[key];
-      cleanUps.push(() => (globalThis[key] = original));
-      globalThis[key] = agent;
-    }
-    // Node 20 and 22 warn that HTTP/2 is experimental.
-    jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
-    await outcomeOf(enqueue({ url }));
-    expect(versions).toEqual(['2.0']);
   });
 });

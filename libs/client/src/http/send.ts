@@ -13,12 +13,20 @@ export interface HttpResponse {
   readonly text: string;
 }
 
-/** Sends a request and reads its whole response. Follows redirects, and rejects as `fetch` does. */
-export type Send = (request: HttpRequest, deadline: Deadline) => Promise<HttpResponse>;
+/** A response whose body is still arriving. */
+export interface OpenResponse {
+  readonly head: ResponseHead;
+  /** Returns the next part of the body, or undefined at its end. */
+  read(): Promise<Uint8Array | undefined>;
+  close(): void;
+}
 
-export const sendWithFetch =
-  (fetcher: typeof fetch): Send =>
-  async ({ method, url, headers, body }, { signal }) => {
-    const response = await fetcher(url, { method, credentials: 'same-origin', headers, body, signal });
-    return { head: response, text: await response.text() };
-  };
+/** Sends the client's requests, with `node:http` or with `fetch`. */
+export interface Sender {
+  /** Whether concurrent enqueues can share a request, because no code of the program needs to see each one. */
+  readonly allowsMerging: boolean;
+  /** Sends a request and reads its whole response. */
+  send(request: HttpRequest, deadline: Deadline): Promise<HttpResponse>;
+  /** Sends a request whose response is a stream. */
+  open(request: HttpRequest, signal: AbortSignal | undefined): Promise<OpenResponse>;
+}

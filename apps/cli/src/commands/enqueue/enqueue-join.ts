@@ -1,7 +1,7 @@
 import { SpoolProblem, type SpoolClient } from '@spool/client';
 import { counted, limits } from '@spool/contracts';
 import { whenAllowed, type CommandContext } from '../../context.js';
-import { endedEarly, usageError } from '../../errors.js';
+import { endedEarly, isOutcomeUnknown, usageError } from '../../errors.js';
 import { Batch, inFirstRunOrder, maxBatchBytes } from './enqueue-batch.js';
 import type { ValidTask } from './enqueue-task.js';
 import { warnOfEarlyExpiry } from '../operations/side-effects.js';
@@ -39,7 +39,7 @@ export class JoinBatch {
       output.terminal.ending.describe = () => 'It is unknown whether the join exists: see spool joins.';
       return plainClient.tasks.enqueueJoin(queue, given, this.join);
     }).catch((error: unknown) => {
-      const isRefused = error instanceof SpoolProblem && error.status < 500;
+      const isRefused = error instanceof SpoolProblem && !isOutcomeUnknown(error);
       throw isRefused ? endedEarly(error, 'Nothing was accepted.') : error;
     });
     const ids = tasks.map((task) => response.tasks[ordered.indexOf(task)]?.id);

@@ -1,0 +1,72 @@
+import type * as http from 'node:http';
+import type { Socket } from 'node:net';
+import { proxyEnvironmentOf } from '@spool/contracts';
+
+/** What `node:http` and `node:https` have in common. */
+export type HttpModule = Pick<typeof http, 'Agent' | 'globalAgent' | 'request'>;
+
+/** The longest time that a connection stays idle. Spool closes it after 72 s, and many gateways after 60 s. */
+export const maxIdleMs = 55_000;
+/** The idle time if the server announces none. Some servers close a connection after 5 s. */
+const defaultIdleMs = 4_000;
+/** The client closes an idle connection this long before the server would, so that no request meets the closing. */
+const idleMarginMs = 2_000;
+/** The silence after which TCP probes a connection. Node's default of 1 s would end a long poll in any short outage. */
+const probeAfterMs = 60_000;
+/** The time for the lookup, the connection, a proxy's tunnel and the TLS handshake together. */
+const connectTimeoutMs = 10_000;
+
+/** The code of the error after {@link connectTimeoutMs}. Nothing was sent, so any enqueue can be retried. */
+export const connectTimeoutCode = 'CONNECT_TIMEOUT';
+
+const connectTimeout = (): Error =>
+  Object.assign(new Error(`No connection within ${connectTimeoutMs} ms.`), { code: connectTimeoutCode });
+
+const agentOf = ({ Agent, globalAgent }: HttpModule, idleMs: () => number): http.Agent => {
+  class PoolAgent extends Agent {
+    /** Node calls `onReady` for plain TCP and for a tunnel. A direct TLS connection only emits its event. */
+    override createConnection(...[options, onReady]: Parameters<http.Agent['createConnection']>) {
+      const socket = super.createConnection(options, (error, ready) => {
+        stopTimer();
+        onReady?.(error, ready);
+      });
+      const timer = setTimeout(() => socket?.destroy(connectTimeout()), connectTimeoutMs);
+      const stopTimer = (): void => clearTimeout(timer);
+      return socket?.once('secureConnect', stopTimer).once('close', stopTimer);
+    }
+
+    /** Node's own method has one upper limit, whether or not the server has announced its idle time. */
+    override keepSocketAlive(socket: Socket): boolean {
+      const timeoutMs = idleMs();
+      if (timeoutMs <= 0) return false;
+      if (socket.timeout !== timeoutMs) socket.setTimeout(timeoutMs);
+      socket.unref();
+      return true;
+    }
+  }
+  return new PoolAgent({
+    keepAlive: true,
+    keepAliveMsecs: probeAfterMs,
+    proxyEnv: proxyEnvironmentOf(globalAgent),
+  });
+};
+
+/** The open connections of `node:http` to one address. An idle connection does not keep the process alive. */
+export class Pool {
+  readonly agent: http.Agent;
+  /** The agent from which this pool has its proxy settings. */
+  readonly globalAgent: http.Agent;
+  #idleMs = defaultIdleMs;
+
+  constructor(module: HttpModule) {
+    this.agent = agentOf(module, () => this.#idleMs);
+    this.globalAgent = module.globalAgent;
+  }
+
+  /** Adopts the idle time that a response announces in its header `Keep-Alive`. */
+  adoptIdleTime(keepAlive: string | null): void {
+    const seconds = /timeout=(\d+)/.exec(keepAlive ?? '')?.[1];
+    this.#idleMs =
+      seconds === undefined ? defaultIdleMs : Math.min(Number(seconds) * 1_000 - idleMarginMs, maxIdleMs);
+  }
+}
