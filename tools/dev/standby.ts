@@ -4,6 +4,8 @@
  */
 import { once } from 'node:events';
 
-const told = once(process, 'message');
+// `end-with-parent.ts` has released the channel, and nothing else keeps this process alive while it waits.
+process.channel?.ref();
+const told = once(process, 'message').finally(() => process.channel?.unref());
 await import(process.argv[2] ?? '');
 await import(String((await told)[0]));
