@@ -1,12 +1,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
-import { connect, type AddressInfo } from 'node:net';
 import path from 'node:path';
 import { beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { findFreePort } from '@spool/test-bed/replica.js';
 import { until } from '@spool/test-bed/support/eventually.js';
+import { startHttpProxy } from '@spool/test-bed/support/http-servers.js';
 import { codeBlocksOf } from '@spool/test-bed/support/manual.js';
 import { createTestDatabase, forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { makeProject, packAll, root, run, userEnvironment } from './support.ts';
@@ -16,7 +15,10 @@ jest.setTimeout(600_000);
 const spool = setUpSpool();
 const database = forAllTests(createTestDatabase, (created) => created.drop());
 const { devDependencies } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
-const packages = 'next@14.2.35 react@18.3.1 react-dom@18.3.1 drizzle-orm@0.45.4 mysql2@3.27.0 undici@7.30.5';
+const packages = [
+  'next@16.5.3 react@19.3.1 react-dom@19.3.1 drizzle-orm@0.45.4 mysql2@3.27.0 esbuild@0.28.2 webpack@5.114.6',
+  '@opentelemetry/api@1.10.0 @opentelemetry/instrumentation-http@0.303.0',
+].join(' ');
 let folder: string;
 
 const save = (file: string, text: string): void => {
@@ -38,13 +40,11 @@ beforeAll(async () => {
 });
 
 describe('The client', () => {
-  it('lets Next.js 14 build its pages, and no response is cached', async () => {
+  it('lets Next.js build its pages, and no response is cached', async () => {
     await spool.call('PUT', '/v1/queues/pages', {});
     const enqueued = await spool.call<{ id: string }>('POST', '/v1/queues/pages/tasks', { payload: 1 });
     const state = `(await spool.tasks.get('${enqueued.body.id}')).state`;
     const page = `export default async function Page() { return <p>{${state}}</p>; }`;
-    // Tracing the files of a deployment takes most of a build's time.
-    save('site/next.config.mjs', 'export default { outputFileTracing: false };');
     save('site/app/layout.js', 'export default ({ children }) => <html><body>{children}</body></html>;');
     save('site/app/page/page.js', withClient(page));
     save('site/app/static/page.js', withClient(`export const dynamic = 'force-static'; ${page}`));
@@ -75,24 +75,49 @@ describe('The client', () => {
   });
 
   it('goes through a forward proxy, as its README shows', async () => {
-    const tunnels: unknown[] = [];
-    const { hostname, port, host } = new URL(spool.url);
-    const proxy = createServer().on('connect', ({ url }, socket) => {
-      tunnels.push(url);
-      const target = connect(Number(port), hostname, () => socket.write('HTTP/1.1 200 OK\r\n\r\n'));
-      socket.on('error', () => target.destroy()).pipe(target);
-      target.on('error', () => socket.destroy()).pipe(socket);
+    const paths: string[] = [];
+    const proxy = await startHttpProxy(spool.url, async ({ path: address, forward, send }) => {
+      paths.push(address);
+      send(await forward(new URL(address).pathname));
     });
-    await once(proxy.listen(0, '127.0.0.1'), 'listening');
-    const use = `await proxied.queues.put('proxied');
-      console.log((await proxied.tasks.enqueue('proxied', { payload: 1 })).queue);`;
-    save('proxy.mjs', withClient(exampleOf('libs/client/README.md', 'EnvHttpProxyAgent') + use));
-    const address = `http_proxy=http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
-    const output = await run(folder, 'env', address, 'no_proxy=', 'node', 'proxy.mjs').finally(() =>
-      proxy.close(),
-    );
+    save('proxy.mjs', withClient("console.log((await spool.queues.put('proxied')).name);"));
+    const variables = ['NODE_USE_ENV_PROXY=1', `http_proxy=${proxy.url}`, 'no_proxy=', 'NO_PROXY='];
+    const output = await run(folder, 'env', ...variables, 'node', 'proxy.mjs').finally(proxy.close);
 
-    expect([output, new Set(tunnels)]).toEqual(['proxied\n', new Set([host])]);
+    expect([output, paths]).toEqual(['proxied\n', [`${spool.url}/v1/queues/proxied`]]);
+  });
+
+  it('works in the bundles of esbuild and webpack', async () => {
+    save('entry.mjs', withClient('spool.health.live().then(({ status }) => console.log(status));'));
+    const program = `import { build } from 'esbuild';
+      import webpack from 'webpack';
+      for (const [format, outfile] of [['esm', 'dist/esm.mjs'], ['cjs', 'dist/cjs.cjs']])
+        await build({ entryPoints: ['entry.mjs'], bundle: true, minify: true, platform: 'node', format, outfile });
+      const common = { entry: './entry.mjs', mode: 'none' };
+      webpack(
+        ['node', 'web'].map((target) => ({ ...common, target, output: { filename: target + '.cjs' } })),
+        (error, stats) => process.stdout.write(error?.stack ?? stats.toString('errors-warnings')),
+      );`;
+    save('bundle.mjs', program);
+    expect(await run(folder, 'node', 'bundle.mjs')).not.toMatch(/error|warning/i);
+
+    for (const file of ['esm.mjs', 'cjs.cjs', 'node.cjs', 'web.cjs'])
+      expect(await run(folder, 'node', `dist/${file}`)).toBe('ok\n');
+  });
+
+  it("gives each of three concurrent tasks its own trace under OpenTelemetry's instrumentation", async () => {
+    const program = `import { propagation } from '@opentelemetry/api';
+      import { HttpInstrumentation } from '@opentelemetry/instrumentation-http';
+      let count = 0;
+      const traceparent = () => '00-' + String(++count).repeat(32) + '-' + '1'.repeat(16) + '-01';
+      propagation.setGlobalPropagator({ inject: (_, headers) => (headers.traceparent = traceparent()) });
+      new HttpInstrumentation();
+      await Promise.all([1, 2, 3].map((payload) => spool.tasks.enqueue('traced', { payload })));
+      const { tasks } = await spool.tasks.dequeue('traced', { workerId: 'test', max: 3 });
+      console.log(tasks.map((task) => task.payload + task.traceparent[3]).sort().join());`;
+    await spool.call('PUT', '/v1/queues/traced', {});
+    save('traced.mjs', withClient(program));
+    expect(await run(folder, 'node', 'traced.mjs')).toBe('11,22,33\n');
   });
 
   it('relays a committed task and none that Drizzle rolled back, as the guide shows', async () => {
