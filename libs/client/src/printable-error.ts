@@ -3,7 +3,7 @@
  * other object keeps the values of its `reasonFields`, and only the names of its other fields.
  */
 import { limits, stackWithoutSecrets, textWithoutSecrets } from '@spool/contracts';
-import { builtInClassOf, isRecord } from './json.js';
+import { isRecord } from './json.js';
 
 /** The fields in which validators, HTTP APIs and result types say what has failed, and where. */
 const reasonFields = [
@@ -38,8 +38,7 @@ export const memberOf = (value: unknown, name: PropertyKey): unknown =>
 export const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
 /** Like `instanceof Error`, but also recognises errors from other realms, such as a handler's sandbox. */
-export const isError = (thrown: unknown): thrown is Error =>
-  thrown instanceof Error || builtInClassOf(thrown) === 'Error';
+export const isError = (thrown: unknown): thrown is Error => thrown instanceof Error || Error.isError(thrown);
 
 /** The name of an error, or its class name if it sets no name. */
 export const typeOf = (error: Error): string => {
