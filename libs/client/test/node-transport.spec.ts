@@ -299,6 +299,17 @@ describe('the connection of a call on Node', () => {
     expect(requests).toHaveLength(2);
   });
 
+  it('is not reused right after its response, when its closing may be on the way', async () => {
+    const sockets: unknown[] = [];
+    const { url } = await serve((response, { socket }) => sockets.push(socket) && response.end(json));
+    const now = jest.spyOn(performance, 'now');
+    for (const nowMs of [0, 0, 0, 100]) {
+      now.mockReturnValue(nowMs);
+      await enqueue({ url });
+    }
+    expect(sockets.map((socket) => sockets.indexOf(socket))).toEqual([0, 1, 0, 0]);
+  });
+
   it('is closed by an abort', async () => {
     const controller = new AbortController();
     let closed: Promise<unknown> | undefined;

@@ -123,10 +123,11 @@ export class NodeSender implements Sender {
     // The module is looked up for each request, because tracers patch it during the lookup.
     const http = process.getBuiltinModule(protocol === 'https:' ? 'node:https' : 'node:http');
     const pool = this.connections.poolOf(http);
+    const agent = pool.nextAgent();
     const headers = headersOf(request.headers);
     const { traceparent } = headers;
     const sent = http.request({
-      agent: pool.agent,
+      agent,
       method: request.method,
       // An IPv6 address is in brackets.
       hostname: hostname?.startsWith('[') ? hostname.slice(1, -1) : hostname,
@@ -137,7 +138,7 @@ export class NodeSender implements Sender {
     if (sent.getHeader('traceparent') !== traceparent) this.connections.isTraced = true;
     sent.on('error', onError).on('response', (response) => {
       const head = headOf(response, request.url);
-      pool.adoptIdleTime(head.headers.get('keep-alive'));
+      pool.noteResponse(agent, head.headers.get('keep-alive'));
       if (head.status !== 407) return onResponse(head, bodyOf(response));
       // The status 407 is about the proxy, so it must not count as a refusal of the call.
       onError(new Error('A proxy asks for credentials.'));

@@ -11,6 +11,8 @@ export const maxIdleMs = 55_000;
 const defaultIdleMs = 4_000;
 /** The client closes an idle connection this long before the server would, so that no request meets the closing. */
 const idleMarginMs = 2_000;
+/** The time in which the closing of a connection follows its last response. */
+const closingMs = 10;
 /** The silence after which TCP probes a connection. Node's default of 1 s would end a long poll in any short outage. */
 const probeAfterMs = 60_000;
 /** The time for the lookup, the connection, a proxy's tunnel and the TLS handshake together. */
@@ -53,18 +55,30 @@ const agentOf = ({ Agent, globalAgent }: HttpModule, idleMs: () => number): http
 
 /** The open connections of `node:http` to one address. An idle connection does not keep the process alive. */
 export class Pool {
-  readonly agent: http.Agent;
   /** The agent from which this pool has its proxy settings. */
   readonly globalAgent: http.Agent;
+  /** The agent that has received the latest response comes first. */
+  readonly #agents: [http.Agent, http.Agent];
+  #respondedAtMs = Number.NEGATIVE_INFINITY;
   #idleMs = defaultIdleMs;
 
   constructor(module: HttpModule) {
-    this.agent = agentOf(module, () => this.#idleMs);
     this.globalAgent = module.globalAgent;
+    this.#agents = [agentOf(module, () => this.#idleMs), agentOf(module, () => this.#idleMs)];
   }
 
-  /** Adopts the idle time that a response announces in its header `Keep-Alive`. */
-  adoptIdleTime(keepAlive: string | null): void {
+  /**
+   * A server that shuts down may close a connection right after its response, without notice. A request that follows
+   * at once would be lost on that connection, so it goes through the other agent.
+   */
+  nextAgent(): http.Agent {
+    return this.#agents[performance.now() - this.#respondedAtMs < closingMs ? 1 : 0];
+  }
+
+  /** Notes a response, and adopts the idle time that it announces in its header `Keep-Alive`. */
+  noteResponse(agent: http.Agent, keepAlive: string | null): void {
+    if (agent !== this.#agents[0]) this.#agents.reverse();
+    this.#respondedAtMs = performance.now();
     const seconds = /timeout=(\d+)/.exec(keepAlive ?? '')?.[1];
     this.#idleMs =
       seconds === undefined ? defaultIdleMs : Math.min(Number(seconds) * 1_000 - idleMarginMs, maxIdleMs);
