@@ -4,7 +4,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { runVisibly, withExclusiveLock } from '../../system/processes.ts';
 
-const openApiGenerator = 'org.openapitools:openapi-generator-cli:7.29.0';
+const openApiGenerator = 'org.openapitools:openapi-generator-cli:7.27.0';
 const advice = 'It needs Python 3.15 with venv, Go 1.27, a JDK 25 and Maven 3.10, or later ones.';
 const pinningFiles = [
   'tools/testing/languages/install.ts',
