@@ -24,13 +24,12 @@ import type { RowSet } from '../../store/sql/row-sets.js';
 import { alertsOf, type Findings } from './alerts.js';
 import { ifReadable, noteUnreadable, openChannel } from './channel-secrets.js';
 import type { AlertMessage } from './message.js';
-import type { Pace, Situation } from './news.js';
+import { type ChannelState, emptyChannelState, type Pace, type Situation } from './news.js';
 import { nextMessage } from './next-message.js';
 import { PauseGaps } from './pause-gaps.js';
 import type { AlertSender } from './sender.js';
 import { sendOrShorten } from './shorter-forms.js';
 import { dropUnsentErrors } from './unsent-errors.js';
-import { parseChannelState } from './stored-channel-state.js';
 
 export interface AlertDependencies {
   readonly database: Database;
@@ -113,15 +112,12 @@ export class SendAlerts implements Job {
     // that has since ended.
     if (channel === null || nowMs <= (channel.checkedAtMs ?? -Infinity)) return;
     const stored = await readChannelState(sql, name);
+    const before = stored === null ? emptyChannelState : (JSON.parse(stored) as ChannelState);
     const situation = { ...moment, pace, settings: channel.settings, isSending: channel.messageId !== null };
-    const { state, message } = nextMessage(parseChannelState(stored), situation, {
-      channel: name,
-      baseUrl,
-      nowMs,
-    });
+    const { state, message } = nextMessage(before, situation, { channel: name, baseUrl, nowMs });
     const told = JSON.stringify(state);
     storeCheck(sql, name, nowMs);
-    if (told !== stored.told || stored.newerKinds !== null) storeChannelState(sql, name, told);
+    if (told !== stored) storeChannelState(sql, name, told);
     if (message !== null) storeMessage(sql, name, `alert_${randomUUID()}`, message);
   }
 

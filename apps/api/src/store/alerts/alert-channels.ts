@@ -59,7 +59,7 @@ const selectOne = `SELECT ${columns} FROM alert_channels WHERE name = ?`;
 const selectFailing = `
   SELECT /* scan: the few channels */ name, error, failing_since FROM alert_channels
   WHERE error IS NOT NULL ORDER BY name`;
-const selectChannelState = 'SELECT told, told_newer_kinds FROM alert_channels WHERE name = ?';
+const selectChannelState = 'SELECT told FROM alert_channels WHERE name = ?';
 const selectMessage = 'SELECT message FROM alert_channels WHERE name = ?';
 const lockSingleRow = 'SELECT floor FROM schema_floor WHERE id = 1 FOR UPDATE';
 const upsert = `
@@ -71,7 +71,7 @@ const updateSigning =
 const updateSecrets = 'UPDATE alert_channels SET url = ?, secret = ?, previous_secret = ? WHERE name = ?';
 const deleteOne = 'DELETE FROM alert_channels WHERE name = ?';
 const updateChecked = 'UPDATE alert_channels SET checked_at = ? WHERE name = ?';
-const updateChannelState = 'UPDATE alert_channels SET told = ?, told_newer_kinds = NULL WHERE name = ?';
+const updateChannelState = 'UPDATE alert_channels SET told = ? WHERE name = ?';
 const updateMessage = `
   UPDATE alert_channels SET message_id = ?, message = ?, attempts = 0, retry_at = NULL, leased_until = NULL
   WHERE name = ?`;
@@ -182,18 +182,10 @@ export const convertChannelSecrets = async (sql: Sql, keyring: Keyring, name: st
 
 export const deleteChannel = (sql: Sql, name: string): void => sql.defer(deleteOne, [name]);
 
-/** The problems already reported to a channel, as JSON. The fields are null until the channel's first check. */
-export interface StoredChannelState {
-  readonly told: string | null;
-  /** Further alerts, which the last release stores apart. */
-  readonly newerKinds: string | null;
-}
-
-export const readChannelState = async (sql: Sql, name: string): Promise<StoredChannelState> => {
-  const [row] = await sql.rows<{ told: string | null; told_newer_kinds: string | null }>(selectChannelState, [
-    name,
-  ]);
-  return { told: row?.told ?? null, newerKinds: row?.told_newer_kinds ?? null };
+/** The problems already reported to a channel, as JSON. Null until the channel's first check. */
+export const readChannelState = async (sql: Sql, name: string): Promise<string | null> => {
+  const [row] = await sql.rows<{ told: string | null }>(selectChannelState, [name]);
+  return row?.told ?? null;
 };
 
 export const storeChannelState = (sql: Sql, name: string, told: string): void =>

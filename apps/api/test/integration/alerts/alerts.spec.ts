@@ -13,6 +13,8 @@ import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { type Delivery, loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { DataSource } from 'typeorm';
+import { MergeToldAlerts1764810000000 } from '../../../src/database/migrations/1764810000000-merge-told-alerts.js';
 import { AddressGuard } from '../../../src/outbound/address-guard.js';
 import { QueueStatsRecorder } from '../../../src/core/statistics/stats-recorder.js';
 import { Database } from '../../../src/database/database.js';
@@ -99,7 +101,7 @@ describe('A webhook', () => {
     }
   });
 
-  it('hears of a full queue once, also if the last release has stored the alert apart', async () => {
+  it('hears of a full queue once, also if an earlier release has stored the alert apart', async () => {
     const { queue, summaries } = await watch();
     await here.putQueue(queue, { limits: { maxLive: 1 } });
     const { id } = await here.enqueue(queue);
@@ -111,6 +113,7 @@ describe('A webhook', () => {
       JSON.stringify({ ...state, alerts: [] }),
       JSON.stringify(state.alerts),
     ]);
+    await new MergeToldAlerts1764810000000().up(spool.application.app.get(DataSource));
     await runOnThree();
     expect(await readRows(spool, 'SELECT told_newer_kinds FROM alert_channels')).toEqual([
       { told_newer_kinds: null },
