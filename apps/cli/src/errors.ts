@@ -1,4 +1,3 @@
-import { types } from 'node:util';
 import { SpoolConnectionError, SpoolProblem, SpoolTimeoutError } from '@spool/client';
 
 /** The exit codes of the program; documented in docs/reference/command-line.md. */
@@ -55,7 +54,7 @@ export const endedEarly = (cause: unknown, progress: string): CommandError =>
 
 /** Why a connection failed, in parentheses, such as an expired certificate. Empty for a refused one. */
 export const reasonOf = (error: Error): string => {
-  if (types.Error.isError(error.cause)) return reasonOf(error.cause);
+  if (Error.isError(error.cause)) return reasonOf(error.cause);
   return error.message === '' || error.message.includes('ECONNREFUSED') ? '' : ` (${error.message})`;
 };
 

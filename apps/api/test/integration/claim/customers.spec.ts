@@ -1,13 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
-import {
-  byHand,
-  countRows,
-  countStatements,
-  holdOpen,
-  readRows,
-} from '@spool/test-bed/support/database-faults.js';
+import { byHand, countRows, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs, withoutJobs } from '@spool/test-bed/support/jobs.js';
 import { makeDead } from '@spool/test-bed/support/operation-calls.js';
