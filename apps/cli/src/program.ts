@@ -63,6 +63,10 @@ const isJsonRequested = (given: readonly string[]): boolean => {
   return given.slice(0, end === -1 ? undefined : end).includes('--json');
 };
 
+/** Commander lists the arguments if there are too many. One may be a secret whose option was forgotten. */
+const withoutSurplus = (message: string): string =>
+  message.replace(/^(error: too many arguments.*? but got \d+): .*\./s, '$1.');
+
 const makeProgram = ({ terminal, isJson }: Output, given: readonly string[]): Program => {
   const program = new Program(terminal)
     .description('Spool’s command line, for operators and scripts.')
@@ -81,6 +85,7 @@ const makeProgram = ({ terminal, isJson }: Output, given: readonly string[]): Pr
     .exitOverride()
     .configureOutput({
       writeOut: (text) => void terminal.ending.write(text),
+      outputError: (text, write) => write(withoutSurplus(text)),
       // With --json, printError prints the errors of the command line.
       writeErr: isJson ? () => undefined : (text) => void terminal.stderr.write(text),
     })
@@ -132,7 +137,9 @@ const printCommanderError = (output: Output, { code, message }: CommanderError):
   const isHelp = code === 'commander.help';
   if (output.isJson)
     printJsonError(output, {
-      message: isHelp ? 'A command is missing: see spool --help.' : message.replace(/^error: /, ''),
+      message: isHelp
+        ? 'A command is missing: see spool --help.'
+        : withoutSurplus(message).replace(/^error: /, ''),
     });
   return exitCodes.usage;
 };

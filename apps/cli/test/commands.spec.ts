@@ -86,6 +86,15 @@ describe('The command line: address and credentials', () => {
     expect((await cli.run(['--url', nowhere, 'tasks', 'wait', '1'])).code).toBe(3);
   });
 
+  it.each([[[]], [['--json']]])(
+    'does not print surplus arguments, which may be secrets (%j)',
+    async (json) => {
+      const { code, stderr } = await cli.run([...json, 'queues', 'show', 'orders', 'sk_live: 1.\n2']);
+      expect([code, stderr]).toEqual([2, expect.stringContaining('Expected 1 argument but got 2.')]);
+      expect(stderr).not.toMatch(/sk_live|^2/m);
+    },
+  );
+
   it('has an exit code for no response', async () => {
     const nowhere = `http://127.0.0.1:${await findFreePort()}`;
     const message = `Spool cannot be reached at ${nowhere}. Is it running at that address?`;
