@@ -203,7 +203,7 @@ describe.each(shopKinds)('The relay on %s', (kind) => {
         ),
       );
     const relays = [start(), start()];
-    for (const [victim, delayMs] of await fc.sample(fc.tuple(fc.nat(1), fc.nat(30)), 4)) {
+    for (const [victim, delayMs] of await fc.sample(fc.tuple(fc.nat(1), fc.nat(30)), { numRuns: 4 })) {
       await Promise.all(relays.map((relay) => relay.untilPrinted('Relaying')));
       for (let writes = 0; writes < 4; writes += 1) await write();
       const { pending } = await outbox().status();

@@ -64,7 +64,9 @@ describe.each([
   it('pass through a worker with lookahead, into results and follow-ups', async () => {
     const next = `${queue}-next`;
     await client.queues.put(next);
-    const payloads = (await fc.sample(spelling, 20)).map((number) => new JsonText(`[${number}]`));
+    const payloads = (await fc.sample(spelling, { numRuns: 20 })).map(
+      (number) => new JsonText(`[${number}]`),
+    );
     const { tasks } = await client.tasks.enqueueBatch(
       queue,
       payloads.map((payload) => ({ payload, threadId: queue })),

@@ -79,7 +79,7 @@ describe('L3: the limits of keys', () => {
       priority: fc.constantFrom(0, 5, 9),
       type: fc.constantFrom('mail', 'bill'),
     });
-    const given = await fc.sample(task, 400);
+    const given = await fc.sample(task, { numRuns: 400 });
     const queue = await makeQueue();
     const before = await here.enqueueBatch(queue, given.slice(0, 200));
     await patchLimits(queue, { perKey: { maxInProgress: 6 } });
