@@ -67,14 +67,23 @@ const enqueue = (options: SpoolClientOptions, signal?: AbortSignal) =>
     signal && { signal },
   );
 
-/** Returns a function that fires the timer for connecting, if that is still running. */
+/** Returns a function that fires the timer for connecting so many times, unless that has been stopped. */
 const controlConnectTime = () => {
-  const [started, cleared] = [jest.spyOn(globalThis, 'setTimeout'), jest.spyOn(globalThis, 'clearTimeout')];
-  return (): void => {
-    const index = started.mock.calls.findIndex(([, delayMs]) => delayMs === 10_000);
+  const [started, cleared] = [jest.spyOn(globalThis, 'setInterval'), jest.spyOn(globalThis, 'clearInterval')];
+  return (steps = 10): void => {
+    const index = started.mock.calls.findIndex(([, delayMs]) => delayMs === 1_000);
     const isCleared = cleared.mock.calls.some(([timer]) => timer === started.mock.results[index].value);
-    if (!isCleared) started.mock.calls[index][0]();
+    if (!isCleared) for (let step = 0; step < steps; step += 1) started.mock.calls[index][0]();
   };
+};
+
+/** The sockets that this process opens from now on. */
+const watchSockets = (): Socket[] => {
+  const sockets: Socket[] = [];
+  const note = ({ socket }) => void sockets.push(socket);
+  subscribe('net.client.socket', note);
+  cleanUps.push(() => unsubscribe('net.client.socket', note));
+  return sockets;
 };
 
 const encoded =
@@ -205,6 +214,36 @@ describe('a call on Node', () => {
     });
     const passConnectTime = controlConnectTime();
     expect(await enqueue({ url })).toEqual(result);
+  });
+
+  it('still connects after the process was blocked, which fires the timer once', async () => {
+    const { url } = await serve(succeed);
+    const passConnectTime = controlConnectTime();
+    const block = () => queueMicrotask(() => passConnectTime(1));
+    subscribe('net.client.socket', block);
+    cleanUps.push(() => unsubscribe('net.client.socket', block));
+    expect(await enqueue({ url })).toEqual(result);
+  });
+
+  it('gives up a body that the server has refused and does not read', async () => {
+    const refusal = 'HTTP/1.1 413 Too Large\r\nContent-Length: 0\r\n\r\n';
+    const server = createTcpServer((socket) => socket.once('data', () => socket.pause().write(refusal)));
+    const sockets = watchSockets();
+    const { tasks } = new SpoolClient({ url: `http://127.0.0.1:${await listen(server)}`, retry: false });
+    const batch = Array.from({ length: 60 }, () => ({ payload: 'x'.repeat(200_000) }));
+    await expect(tasks.enqueueBatch('q', batch)).rejects.toMatchObject({ status: 413 });
+    expect(sockets.map(({ destroyed }) => destroyed)).toEqual([true]);
+  });
+
+  it('keeps every connection of a burst for the next one', async () => {
+    const waiting: ServerResponse[] = [];
+    const { url } = await serve((response) => {
+      if (waiting.push(response) === 300) for (const each of waiting.splice(0)) each.end(json);
+    });
+    const sockets = watchSockets();
+    await Promise.all(Array.from({ length: 300 }, () => enqueue({ url })));
+    await new Promise(setImmediate);
+    expect(sockets.filter(({ destroyed }) => !destroyed)).toHaveLength(300);
   });
 
   it('reaches localhost, under a path', async () => {

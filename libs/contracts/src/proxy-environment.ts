@@ -8,9 +8,10 @@ type GlobalAgent = object & { readonly options?: { readonly proxyEnv?: Environme
  * Only `fetch` uses `HTTP_PROXY` for HTTPS too, lets an entry of `NO_PROXY` cover its subdomains, and accepts spaces
  * and the brackets of IPv6 in that list.
  */
-export const proxyEnvironmentOf = ({ options }: GlobalAgent): Environment => {
-  const read = (name: string): string =>
-    options?.proxyEnv?.[name] || options?.proxyEnv?.[name.toUpperCase()] || '';
+export const proxyEnvironmentOf = ({ options }: GlobalAgent, ofProcess: Environment): Environment => {
+  // A global agent that the program has replaced lacks the settings, but `fetch` still follows them.
+  const given = options?.proxyEnv ?? (ofProcess['NODE_USE_ENV_PROXY'] === '1' ? ofProcess : {});
+  const read = (name: string): string => given[name] || given[name.toUpperCase()] || '';
   const hosts =
     read('no_proxy')
       .replaceAll(/[[\]]/g, '')

@@ -73,7 +73,11 @@ export class NodeSender implements Sender {
       const sent = this.#start(request, reject, (head, body) => {
         const chunks: Buffer[] = [];
         body.on('data', (chunk: Buffer) => chunks.push(chunk));
-        body.on('end', () => resolve({ head, text: textOf(chunks) }));
+        body.on('end', () => {
+          resolve({ head, text: textOf(chunks) });
+          // A gateway may refuse a body and stop reading it. The rest would keep the process alive.
+          if (!sent.writableFinished) sent.destroy();
+        });
         body.on('error', reject);
       });
       if (deadline.hasTimeFor(maxSilenceMs)) limitSilence(sent);

@@ -17,6 +17,8 @@ const closingMs = 10;
 const probeAfterMs = 60_000;
 /** The time for the lookup, the connection, a proxy's tunnel and the TLS handshake together. */
 const connectTimeoutMs = 10_000;
+/** That time is counted in steps, so that a blocked or frozen process loses only one step of it. */
+const connectStepMs = 1_000;
 
 /** The code of the error after {@link connectTimeoutMs}. Nothing was sent, so any enqueue can be retried. */
 export const connectTimeoutCode = 'CONNECT_TIMEOUT';
@@ -32,8 +34,12 @@ const agentOf = ({ Agent, globalAgent }: HttpModule, idleMs: () => number): http
         stopTimer();
         onReady?.(error, ready);
       });
-      const timer = setTimeout(() => socket?.destroy(connectTimeout()), connectTimeoutMs);
-      const stopTimer = (): void => clearTimeout(timer);
+      let waitedMs = 0;
+      const timer = setInterval(() => {
+        waitedMs += connectStepMs;
+        if (waitedMs >= connectTimeoutMs) socket?.destroy(connectTimeout());
+      }, connectStepMs);
+      const stopTimer = (): void => clearInterval(timer);
       return socket?.once('secureConnect', stopTimer).once('close', stopTimer);
     }
 
@@ -49,7 +55,9 @@ const agentOf = ({ Agent, globalAgent }: HttpModule, idleMs: () => number): http
   return new PoolAgent({
     keepAlive: true,
     keepAliveMsecs: probeAfterMs,
-    proxyEnv: proxyEnvironmentOf(globalAgent),
+    // Node would close all but 256 connections after each burst. The idle timeout closes them anyway.
+    maxFreeSockets: Infinity,
+    proxyEnv: proxyEnvironmentOf(globalAgent, process.env),
   });
 };
 

@@ -35,7 +35,10 @@ export const providerFetch: CustomFetch = async (url, { method, headers, body, s
   const { Agent, globalAgent, request } = url.startsWith('https:') ? https : http;
   try {
     const content = await new Response(body).bytes();
-    const agent = new Agent({ proxyEnv: proxyEnvironmentOf(globalAgent), timeout: tunnelTimeoutMs });
+    const agent = new Agent({
+      proxyEnv: proxyEnvironmentOf(globalAgent, process.env),
+      timeout: tunnelTimeoutMs,
+    });
     const sent = request(url, {
       agent,
       method,
