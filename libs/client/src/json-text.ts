@@ -67,8 +67,14 @@ export class JsonText {
    * again without losing precision.
    */
   parseExact(): unknown {
-    return JSON.parse(this.text, (_name, value: unknown, { source = '' }: { source?: string } = {}) =>
-      typeof value === 'number' && !isPlainNumber(source) ? new JsonText(source) : value,
+    const mark = randomMark();
+    const marked = replaceNumbers(this.text, (number) =>
+      isPlainNumber(number) ? number : `"${mark}${number}"`,
+    );
+    // A reviver makes parsing several times slower, so only a text with such numbers gets one.
+    if (marked === this.text) return JSON.parse(marked);
+    return JSON.parse(marked, (_name, value: unknown) =>
+      typeof value === 'string' && value.startsWith(mark) ? new JsonText(value.slice(mark.length)) : value,
     );
   }
 
