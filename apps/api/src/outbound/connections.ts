@@ -97,6 +97,8 @@ export class Connections {
       const attempt = new AbortController();
       const { signal } = attempt;
       const timer = setTimeout(() => attempt.abort(), Math.ceil(given.connectTimeoutMs ?? 0)).unref();
+      // The request starts its own timer after this call. That one must fire first, so this one starts again.
+      queueMicrotask(() => timer.refresh());
       this.opening.add(attempt);
       const finish = async (socket: Socket): Promise<Duplex> => {
         if (!isSecure) return socket;

@@ -42,6 +42,11 @@ describe('A request over TLS', () => {
     const server = createServer().listen(0, '127.0.0.1').unref();
     await once(server, 'listening');
     const closed = once(server, 'connection').then(([socket]) => once(socket.resume(), 'close'));
+    // A pause at the start of the request must not change which of its two timers fires first.
+    jest.spyOn(guard, 'addressesOf').mockImplementationOnce(async () => {
+      block();
+      return [{ address: '127.0.0.1', family: 4 }];
+    });
     expect(await post(server.address().port, 500)).toEqual({
       kind: 'unreachable',
       message: 'No connection within 500 ms.',
