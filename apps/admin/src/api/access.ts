@@ -4,7 +4,6 @@ import { useCheckedChange } from './checked-change.js';
 import { client, idOf, useChange, useRead } from './client.js';
 import { useLiveList } from './live/live-list.js';
 import { administersAll, useSession } from './session.js';
-import { hasValues } from './stored-changes.js';
 
 /** API keys, without their secrets. */
 export const useApiKeys = () =>
@@ -57,7 +56,6 @@ export const useChangeRights = (shown: Operator) =>
     read: () => client.operators.get(shown.id),
     describe: ({ role, queues }) =>
       `The operator now has the role ${role} and the queues ${queues.join(', ')}.`,
-    isSaved: hasValues,
     save: (patch: Parameters<typeof client.operators.update>[1]) => client.operators.update(shown.id, patch),
   });
 

@@ -2,8 +2,6 @@ import type { AlertChannel, AlertChannelConfiguration, NewAlertSilence } from '@
 import { useQuery } from '@tanstack/react-query';
 import { useCheckedChange } from './checked-change.js';
 import { client, useAction, useChange } from './client.js';
-import { sendOrFind } from './lost-answers.js';
-import { hasValues, rotateOnce } from './stored-changes.js';
 
 /** A channel begins to fail, and a silence ends, without an event. */
 const refetchInterval = 5_000;
@@ -23,7 +21,6 @@ export const usePutChannel = (shown: AlertChannel | undefined) =>
     describe: ({ type, minSeverity, queues, from, to }) =>
       `The channel now has the type ${type}, the severity ${minSeverity} and the queues ${queues.join(', ')}.` +
       (from === null ? '' : ` It sends from ${from} to ${to.join(', ')}.`),
-    isSaved: (stored, { channel }) => hasValues(stored, { ...channel, url: undefined }),
     save: ({ name, channel }) => client.alerts.putChannel(name, channel),
   });
 
@@ -34,12 +31,8 @@ export const useTestChannel = (name: string) => useChange(() => client.alerts.te
 /** The read is audited, so it happens only on request. No cache keeps the secret. */
 export const useChannelSecret = (name: string) =>
   useAction({
-    mutationFn: (command: 'read' | 'rotate') => {
-      const read = () => client.alerts.channelSecret(name);
-      return command === 'read'
-        ? read()
-        : rotateOnce(['channel secret', name], () => client.alerts.rotateChannelSecret(name), read);
-    },
+    mutationFn: (command: 'read' | 'rotate') =>
+      command === 'read' ? client.alerts.channelSecret(name) : client.alerts.rotateChannelSecret(name),
     gcTime: 0,
   });
 
@@ -52,16 +45,6 @@ export const useAlertSilences = () =>
   });
 
 export const useCreateSilence = () =>
-  useChange((silence: NewAlertSilence) =>
-    sendOrFind({
-      name: ['silence', silence],
-      send: () => client.alerts.createSilence(silence),
-      find: async (sinceMs) => {
-        const { durationMs, ...values } = silence;
-        const { items } = await client.alerts.listSilences();
-        return items.find((one) => hasValues(one, values) && Date.parse(one.until) - durationMs >= sinceMs);
-      },
-    }),
-  );
+  useChange((silence: NewAlertSilence) => client.alerts.createSilence(silence));
 
 export const useDeleteSilence = (id: string) => useChange(() => client.alerts.deleteSilence(id));

@@ -1,6 +1,5 @@
 import { useRef } from 'react';
 import { useChange } from './client.js';
-import { UnknownOutcome } from './lost-answers.js';
 
 interface CheckedChange<Subject, Variables> {
   /** The subject as the form shows it. Undefined, here and from `read`, if it does not exist. */
@@ -8,8 +7,6 @@ interface CheckedChange<Subject, Variables> {
   readonly read: (variables: Variables) => Promise<Subject | undefined>;
   /** The values that the form replaces, as a sentence. */
   readonly describe: (subject: Subject) => string;
-  /** Whether the subject has the values that a save would give it. */
-  readonly isSaved: (subject: Subject, variables: Variables) => boolean;
   readonly save: (variables: Variables) => Promise<Subject>;
 }
 
@@ -18,25 +15,16 @@ export const useCheckedChange = <Subject, Variables>({
   shown,
   read,
   describe,
-  isSaved,
   save,
 }: CheckedChange<Subject, Variables>) => {
   const known = useRef(shown);
-  const unconfirmed = useRef<Variables[]>([]);
   return useChange(async (variables: Variables) => {
     const [before, present] = [known.current, await read(variables)];
     known.current = present;
-    const isOwn = present !== undefined && unconfirmed.current.some((sent) => isSaved(present, sent));
-    if (present !== undefined && !isOwn && (before === undefined || describe(present) !== describe(before)))
+    if (present !== undefined && (before === undefined || describe(present) !== describe(before)))
       throw new Error(
         `Someone else has changed this meanwhile. ${describe(present)} To replace that, submit the form again.`,
       );
-    try {
-      known.current = await save(variables);
-      unconfirmed.current = [];
-    } catch (error) {
-      if (error instanceof UnknownOutcome) unconfirmed.current.push(variables);
-      throw error;
-    }
+    known.current = await save(variables);
   });
 };

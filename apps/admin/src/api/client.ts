@@ -10,6 +10,7 @@ import {
   type UseMutationOptions,
   type UseMutationResult,
 } from '@tanstack/react-query';
+import { useEffect, useRef } from 'react';
 import { basePath } from '../ui/base-path.js';
 import { fetchSettingClock } from '../ui/time/clock.js';
 import { useSendOnce } from './double-clicks.js';
@@ -103,12 +104,24 @@ export interface Action<Data, Variables> extends Omit<
   readonly runAsync: (variables: Variables) => Promise<Data>;
 }
 
+let showUnseenFailure = (_error: Error): void => undefined;
+
+/** Sets what shows the failure of an action whose form would have shown it, but has been closed. */
+export const onUnseenFailure = (listener: typeof showUnseenFailure): void => {
+  showUnseenFailure = listener;
+};
+
 /** A mutation whose result is reported even when the component that started it is unmounted. */
 export const useAction = <Data, Variables = void>(
   options: UseMutationOptions<Data, Error, Variables>,
 ): Action<Data, Variables> => {
   const { mutate: _, mutateAsync, ...state } = useMutation(options);
   const sendOnce = useSendOnce();
+  const isMounted = useRef(true);
+  useEffect(() => {
+    isMounted.current = true;
+    return () => void (isMounted.current = false);
+  }, []);
   return {
     ...state,
     runAsync: (variables) => mutateAsync(variables),
@@ -120,7 +133,8 @@ export const useAction = <Data, Variables = void>(
             return true;
           },
           (error: Error) => {
-            notifyFailure?.(error);
+            if (notifyFailure !== undefined) notifyFailure(error);
+            else if (!isMounted.current) showUnseenFailure(error);
             return false;
           },
         ),

@@ -6,8 +6,6 @@ import { useCheckedChange } from './checked-change.js';
 import { client, idOf, useChange, useRead, type Reasoned } from './client.js';
 import { useLiveList } from './live/live-list.js';
 import { payloadClient } from './payload-client.js';
-import { sendOrFind } from './lost-answers.js';
-import { hasValues, isTaskGone } from './stored-changes.js';
 
 interface DeadTaskFilter {
   readonly queue: string | undefined;
@@ -101,7 +99,6 @@ export const useResolveGroup = (shown: DeadTaskGroup) =>
     shown,
     read: () => client.deadTasks.getGroup(shown.group),
     describe: ({ note }) => (note === null ? 'The note is gone.' : `The note is now “${note}”.`),
-    isSaved: (stored, note) => stored.note === note,
     save: (note: string | null) => client.deadTasks.updateGroup(shown.group, { status: 'resolved', note }),
   });
 
@@ -110,28 +107,13 @@ export const useReopenGroup = (group: string) =>
 
 /** Restarts a dead task with another payload, as its JSON text. */
 export const useRestartWithPayload = (id: string) =>
-  useChange(({ payloadText, ...reason }: Reasoned & { readonly payloadText: string }) => {
-    const payload = new JsonText(payloadText);
-    return sendOrFind({
-      name: ['restart', id, payload],
-      send: () => payloadClient().deadTasks.restart({ ids: [id], payload, ...reason }),
-      find: async () => {
-        const { restartedAs: newId } = await client.tasks.get(id);
-        // A colleague may have restarted the task with another payload.
-        const isOwn = newId !== undefined && hasValues((await client.tasks.get(newId)).payload, payload);
-        return isOwn ? { results: [{ id, status: 'ok' as const, newId }] } : undefined;
-      },
-    });
-  });
+  useChange(({ payloadText, ...reason }: Reasoned & { readonly payloadText: string }) =>
+    payloadClient().deadTasks.restart({ ids: [id], payload: new JsonText(payloadText), ...reason }),
+  );
 
 /** Deletes a dead task, and resolves to the refusal if there is one. */
-export const deleteDeadTask = (id: string, reason: Reasoned): Promise<ItemRefusal[]> =>
-  sendOrFind({
-    name: ['delete dead task', id],
-    send: async () =>
-      (await client.deadTasks.delete([id], reason)).results.filter((one) => one.status !== 'ok'),
-    find: async () => ((await isTaskGone(id)) ? [] : undefined),
-  });
+export const deleteDeadTask = async (id: string, reason: Reasoned): Promise<ItemRefusal[]> =>
+  (await client.deadTasks.delete([id], reason)).results.filter((one) => one.status !== 'ok');
 
 /** Deletes each task by a call of its own, which the audit log lists under the task. Returns their number and the refusals. */
 const deleteEach = async ({ ids, ...reason }: Reasoned & { readonly ids: readonly string[] }) => {

@@ -11,13 +11,9 @@ import {
 import { useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { z } from 'zod';
 import { client, idOf, useChange, type Reasoned } from './client.js';
-import { Doubts, nameOfChange, reportRepeat } from './doubts.js';
 import { findEarlierDead } from './earlier-dead.js';
 import { pageSize, useLiveList } from './live/live-list.js';
 import type { LiveScope } from './live/live-updates.js';
-import { endDoubt, sendOrFind, UnknownOutcome } from './lost-answers.js';
-import { placeOfOperation } from './outcome-places.js';
-import { isTaskGone } from './stored-changes.js';
 
 /** The request that previews or creates an operation. */
 export type NewOperation = Omit<z.input<typeof routes.createOperation.body>, 'dryRun'>;
@@ -98,168 +94,50 @@ export const useFreshPreview = (operation: NewOperation) =>
 
 export type OperationCommand = 'pause' | 'resume' | 'cancel' | 'undo';
 
-/** Sends a command whose repeat would go one step further. Any progress since the first try counts as its effect. */
-const advanceOnce = (
-  id: string,
-  name: readonly unknown[],
-  progressIn: (operation: OperationDetail) => string,
-  send: () => Promise<Operation>,
-): Promise<Operation> =>
-  sendOrFind({
-    name,
-    send,
-    readMark: async () => progressIn(await client.operations.get(id)),
-    find: async (_, before) => {
-      const operation = await client.operations.get(id);
-      return progressIn(operation) === before ? undefined : operation;
-    },
-  });
-
 export const useOperationCommand = (id: string) =>
-  useChange(async (command: OperationCommand) => {
-    const resume = ['resume operation', id];
-    // A second resume could skip the canary.
-    if (command === 'resume')
-      return await advanceOnce(
-        id,
-        resume,
-        ({ state, done }) => `${state} ${done}`,
-        () => client.operations.resume(id),
-      );
-    const operation = await client.operations[command](id);
-    endDoubt(resume);
-    return operation;
-  });
-
-const progressOf = ({ groups }: OperationDetail, group: string): string => {
-  const { state, canaries = [] } = groups?.find((one) => one.group === group) ?? {};
-  return JSON.stringify([state, canaries.map(({ id, newId }) => [id, newId])]);
-};
-
-/** A second resume of an error would try further tasks. */
-const resumeGroupOnce = (id: string, group: string, request: OperationGroupRequest): Promise<Operation> =>
-  advanceOnce(
-    id,
-    ['resume error', id, group, request],
-    (operation) => progressOf(operation, group),
-    () => client.operations.resumeGroup(id, group, request),
-  );
+  useChange((command: OperationCommand) => client.operations[command](id));
 
 export const useResumeGroup = (id: string, group: string) =>
-  useChange((request: OperationGroupRequest) => resumeGroupOnce(id, group, request));
+  useChange((request: OperationGroupRequest) => client.operations.resumeGroup(id, group, request));
 
 /** Restarts the dead canary tasks of several errors. An error that is refused does not keep the others from going on. */
 export const useRetryCanaries = (id: string) =>
   useChange(async (groups: readonly string[]) => {
     const failures: unknown[] = [];
     for (const group of groups)
-      await resumeGroupOnce(id, group, { restart: 'canary', deadFirst: true }).catch((error: unknown) =>
-        failures.push(error),
-      );
-    if (failures.length > 0) throw failures.find((error) => error instanceof UnknownOutcome) ?? failures[0];
+      await client.operations
+        .resumeGroup(id, group, { restart: 'canary', deadFirst: true })
+        .catch((error: unknown) => failures.push(error));
+    if (failures.length > 0) throw failures[0];
   });
 
 const pollIntervalMs = 120;
 const timeoutMs = 8_000;
-const maxFailedReads = 3;
 
-const unfollowed = (id: string): UnknownOutcome =>
-  new UnknownOutcome(
-    'Spool has accepted the change, but its result could not be read.',
-    placeOfOperation(id),
-  );
-
-/** Polls an operation while `isPending` holds, for at most 8 s. */
+/** Polls an operation while `isPending` holds, for at most 8 s. It never rejects, because the operation exists. */
 const pollWhile = async (
   started: Operation,
   isPending: (operation: Operation) => boolean,
 ): Promise<Operation> => {
-  const deadlineMs = performance.now() + timeoutMs;
+  const signal = AbortSignal.timeout(timeoutMs);
   let operation = started;
-  let failedReads = 0;
-  while (isPending(operation) && performance.now() < deadlineMs) {
+  while (isPending(operation) && !signal.aborted) {
     await new Promise((resolve) => {
       window.setTimeout(resolve, pollIntervalMs);
     });
-    try {
-      operation = await client.operations.get(started.id);
-    } catch {
-      failedReads += 1;
-      if (failedReads === maxFailedReads || performance.now() >= deadlineMs) throw unfollowed(started.id);
-    }
+    operation = (await client.operations.get(started.id, { signal }).catch(() => null)) ?? operation;
   }
   return operation;
 };
 
-/** The operations whose outcome is unknown, by their request. Null if not even the creation was confirmed. */
-const unfinished = new Doubts<Operation | null>();
-
-/** Whether an operation has been undone since, or the task that it cancelled or restored has changed back. */
-const isReverted = async ({ action, filter: { ids = [] } }: NewOperation, id: string): Promise<boolean> => {
-  const { undo, state } = await client.operations.get(id);
-  if (undo !== null) return true;
-  const [taskId] = ids;
-  const isToggle = action === 'cancel' || action === 'restore';
-  if (!isToggle || state !== 'completed' || taskId === undefined || ids.length > 1) return false;
-  if (await isTaskGone(taskId)) return false;
-  return ((await client.tasks.get(taskId)).state === 'CANCELLED') !== (action === 'cancel');
-};
-
-interface OperationSteps<Result> {
-  /** Resolves to a result if the operation must not be created. A repeat skips it: it would find the first try's effects. */
-  readonly check?: () => Promise<Result | undefined>;
-  readonly create?: () => Promise<Operation>;
-  readonly follow: (created: Operation) => Promise<Result>;
-}
-
-/**
- * Creates an operation and follows it. After an unknown outcome, the same request follows the same operation, unless
- * that has been reverted since.
- */
-const runOperation = async <Result>(
-  request: NewOperation,
-  steps: OperationSteps<Result>,
-): Promise<Result> => {
-  const { check, create = () => client.operations.create(request), follow } = steps;
-  const name = nameOfChange(request);
-  const earlier = unfinished.get(name);
-  const objection = earlier === undefined ? await check?.() : undefined;
-  if (objection !== undefined) return objection;
-  let created = earlier ?? null;
-  unfinished.delete(name);
-  try {
-    created ??= await create();
-    const { id } = created;
-    const result = await follow(created);
-    if (earlier === undefined) return result;
-    const isOutdated = await isReverted(request, id).catch(() => {
-      throw unfollowed(id);
-    });
-    if (!isOutdated) {
-      reportRepeat();
-      return result;
-    }
-  } catch (error) {
-    if (error instanceof UnknownOutcome) unfinished.set(name, created);
-    throw error;
-  }
-  return await runOperation(request, steps);
-};
+const isRunning = ({ state }: Operation): boolean => state === 'running';
 
 /** Creates an operation, which runs on the server. Resolves to null if it would select more than its `maxCount`. */
 export const useCreateOperation = () =>
   useChange((operation: NewOperation) => {
     // The operator has seen the preview of this filter. The client would refuse its unset members in a final action.
     const members = Object.entries(operation.filter).filter(([, value]) => value !== undefined);
-    const request = { ...operation, filter: Object.fromEntries(members) };
-    const tooMany = new Error('The operation would select more than its preview showed.');
-    return runOperation(request, {
-      create: async () => (await createConfirmed(client.operations, request)) ?? Promise.reject(tooMany),
-      follow: (created) => Promise.resolve(created),
-    }).catch((error: unknown) => {
-      if (error === tooMany) return null;
-      throw error;
-    });
+    return createConfirmed(client.operations, { ...operation, filter: Object.fromEntries(members) });
   });
 
 /** The restart of selected tasks. It is an operation, so that it is audited and can be undone. */
@@ -281,14 +159,12 @@ const notRestarted = (ids: readonly string[], { pendingIn }: Pick<OperationPrevi
 
 const followRestart = async (ids: readonly string[], created: Operation): Promise<RestartResult> => {
   if (created.total === 0) throw notRestarted(ids, created);
-  const operation = await pollWhile(created, ({ state }) => state === 'running');
+  const operation = await pollWhile(created, isRunning);
   if (operation.state === 'failed')
     throw new Error(`Operation ${created.id} could not process any task. Its page says why.`);
-  if (ids.length > 1) return { operation, ids, newId: null };
-  const { items } = await client.operations.tasks(created.id, { limit: 1 }).catch(() => {
-    throw unfollowed(created.id);
-  });
-  return { operation, ids, newId: items[0]?.newId ?? null };
+  if (ids.length > 1 || isRunning(operation)) return { operation, ids, newId: null };
+  const page = await client.operations.tasks(created.id, { limit: 1 }).catch(() => null);
+  return { operation, ids, newId: page?.items[0]?.newId ?? null };
 };
 
 /** The tasks of a restart, and what to do when earlier tasks of their threads are dead: ask, or ignore them. */
@@ -309,15 +185,16 @@ const findWarnings = async (ids: readonly string[]): Promise<OperationPreview | 
 
 /** Restarts selected dead tasks as new arrivals (R9). When there is something to ask, nothing is restarted. */
 export const useRestartTasks = () =>
-  useChange(({ ids, earlier, ...reason }: RestartRequest) =>
-    runOperation<RestartResult | OperationPreview>(
-      { action: 'restart', filter: { ids: [...ids] }, ...reason },
-      {
-        check: async () => (earlier === 'ask' ? ((await findWarnings(ids)) ?? undefined) : undefined),
-        follow: (created) => followRestart(ids, created),
-      },
-    ),
-  );
+  useChange(async ({ ids, earlier, ...reason }: RestartRequest) => {
+    const warnings = earlier === 'ask' ? await findWarnings(ids) : null;
+    if (warnings !== null) return warnings;
+    const created = await client.operations.create({
+      action: 'restart',
+      filter: { ids: [...ids] },
+      ...reason,
+    });
+    return await followRestart(ids, created);
+  });
 
 /**
  * Restarts the tasks that an operation has left dead, with that operation's rate and canary. If the preview has a
@@ -333,15 +210,14 @@ export const useRestartRest = ({ id, ratePerSecond, canary, canaryPerGroup }: Op
       canaryPerGroup: ids.length > size ? size : undefined,
       reason: `Follows operation ${id}`,
     };
-    return await runOperation<Operation | null>(request, {
-      check: async () => ((await findWarnings(ids)) === null ? undefined : null),
-      follow: (created) => Promise.resolve(created),
-    });
+    return (await findWarnings(ids)) === null ? await client.operations.create(request) : null;
   });
 
-/** Undoes an operation for the tasks that have not changed since; resolves when that is done. */
-export const undoOperation = async (id: string): Promise<Operation> =>
-  pollWhile(await client.operations.undo(id), ({ undo }) => undo === 'running');
+/** Undoes an operation for the tasks that have not changed since, and resolves to the description of the result. */
+export const undoOperation = async (id: string, describe: (undone: Operation) => string): Promise<string> => {
+  const operation = await pollWhile(await client.operations.undo(id), ({ undo }) => undo === 'running');
+  return operation.undo === 'running' ? `The undo of operation ${id} has begun` : describe(operation);
+};
 
 /**
  * Makes failed tasks due at once, with the other failed tasks of their threads; resolves when that is done. Where they
@@ -349,29 +225,19 @@ export const undoOperation = async (id: string): Promise<Operation> =>
  */
 export const useRetryNow = () =>
   useChange(async (ids: readonly string[]) => {
-    const request: NewOperation = { action: 'retry-now', filter: { ids: [...ids] } };
-    return await runOperation<Operation | null>(request, {
-      check: async () => ((await findEarlierDead(ids, 'retry-now')) === null ? undefined : null),
-      follow: (created) => {
-        if (created.total === 0) throw new Error('The selected tasks are no longer waiting for a retry.');
-        return pollWhile(created, ({ state }) => state === 'running');
-      },
-    });
+    if ((await findEarlierDead(ids, 'retry-now')) !== null) return null;
+    const created = await client.operations.create({ action: 'retry-now', filter: { ids: [...ids] } });
+    if (created.total === 0) throw new Error('The selected tasks are no longer waiting for a retry.');
+    return await pollWhile(created, isRunning);
   });
 
-/** Cancels or restores one task (R26); resolves when that is done. */
+/** Cancels or restores one task (R26). Resolves to true when that is done, and to false if it takes long. */
 export const useCancelOrRestore = (id: string) =>
-  useChange((action: 'cancel' | 'restore') =>
-    runOperation(
-      { action, filter: { ids: [id] } },
-      {
-        follow: async (created) => {
-          const { state, done } = await pollWhile(created, (operation) => operation.state === 'running');
-          if (done > 0) return;
-          throw state === 'running'
-            ? new UnknownOutcome('The operation is still running.', placeOfOperation(created.id))
-            : new Error('The state of the task has changed in the meantime.');
-        },
-      },
-    ),
-  );
+  useChange(async (action: 'cancel' | 'restore') => {
+    const operation = await pollWhile(
+      await client.operations.create({ action, filter: { ids: [id] } }),
+      isRunning,
+    );
+    if (operation.done > 0 || isRunning(operation)) return operation.done > 0;
+    throw new Error('The state of the task has changed in the meantime.');
+  });

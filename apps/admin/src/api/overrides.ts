@@ -50,15 +50,16 @@ export const useAllOverrides = (limitKey?: string) =>
     meta: { changes: ['queues'], minIntervalMs },
   });
 
-/** Changes a key in each of several queues, of which some may refuse. */
+/** Changes a key in each of several queues, of which some may refuse. In turn, so that only one answer can be missing. */
 const changeInEach = async (queues: readonly string[], change: (queue: string) => Promise<KeyOverride>) => {
-  const results = await Promise.all(
-    queues.map((queue) => change(queue).catch((error: unknown) => ({ queue, error: errorOf(error) }))),
-  );
-  return {
-    accepted: results.flatMap((result) => ('error' in result ? [] : result)),
-    refused: results.flatMap((result) => ('error' in result ? result : [])),
-  };
+  const accepted: KeyOverride[] = [];
+  const refused: { readonly queue: string; readonly error: Error }[] = [];
+  for (const queue of queues)
+    await change(queue).then(
+      (override) => accepted.push(override),
+      (error: unknown) => refused.push({ queue, error: errorOf(error) }),
+    );
+  return { accepted, refused };
 };
 
 interface InQueues {

@@ -1,5 +1,3 @@
-import { sendOrFind } from './lost-answers.js';
-
 /** The pause of a queue or a schedule, as a response shows it. */
 export interface PauseState {
   readonly isPaused: boolean;
@@ -31,24 +29,15 @@ interface Pausable {
 }
 
 /** Pauses or resumes. An undo is refused if somebody has paused or resumed since. */
-export const changePause = (
-  { isPaused, reason, undoes }: PauseChange,
+export const changePause = async (
+  { undoes }: PauseChange,
   { noun, name, read, send }: Pausable,
-): Promise<PauseState> =>
-  sendOrFind({
-    name: ['pause', noun, name, isPaused, reason],
-    send: async () => {
-      const present = undoes && (await read());
-      if (undoes === undefined || present === undefined || isSamePause(undoes, present)) return await send();
-      throw new Error(
-        present.isPaused
-          ? `The ${noun} ${name} has been paused again since, so it stays paused.`
-          : `The ${noun} ${name} has been resumed since, so it stays as it is.`,
-      );
-    },
-    find: async (sinceMs) => {
-      const present = await read();
-      const isOwn = present.reason === (reason ?? null) && Date.parse(present.updatedAt) >= sinceMs;
-      return present.isPaused === isPaused && (isOwn || !isPaused) ? present : undefined;
-    },
-  });
+): Promise<PauseState> => {
+  const present = undoes && (await read());
+  if (undoes === undefined || present === undefined || isSamePause(undoes, present)) return await send();
+  throw new Error(
+    present.isPaused
+      ? `The ${noun} ${name} has been paused again since, so it stays paused.`
+      : `The ${noun} ${name} has been resumed since, so it stays as it is.`,
+  );
+};

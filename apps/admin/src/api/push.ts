@@ -5,46 +5,26 @@ import { client, useAction, useChange } from './client.js';
 import { useLive } from './live/live-updates.js';
 import { storedLateMs } from './monitoring.js';
 import { payloadClient } from './payload-client.js';
-import { sendOrFind } from './lost-answers.js';
-import { rotateOnce, saveVersion, shownOfPush } from './stored-changes.js';
 
 /** Replaces the push of a queue as it was at `version`; refused when the queue has changed since. */
 export const useConfigurePush = (queue: string, version: number, before: QueuePush | null) =>
   useChange((push: QueuePushRequest) => {
     // A patch merges headers, and null removes one.
     const removed = Object.fromEntries(Object.keys(before?.headers ?? {}).map((name) => [name, null]));
-    return saveVersion({
-      name: ['push', queue, push],
-      version,
-      values: { push: shownOfPush(push) },
-      send: () =>
-        client.queues.patch(
-          queue,
-          { push: { ...push, headers: { ...removed, ...push.headers } } },
-          { headers: { 'if-match': `"${version}"` } },
-        ),
-      read: () => client.queues.get(queue),
-    });
+    return client.queues.patch(
+      queue,
+      { push: { ...push, headers: { ...removed, ...push.headers } } },
+      { headers: { 'if-match': `"${version}"` } },
+    );
   });
 
-export const useRemovePush = (queue: string) =>
-  useChange(() =>
-    sendOrFind({
-      name: ['remove push', queue],
-      send: () => client.queues.patch(queue, { push: null }),
-      find: () => client.queues.get(queue).then((stored) => (stored.push === null ? stored : undefined)),
-    }),
-  );
+export const useRemovePush = (queue: string) => useChange(() => client.queues.patch(queue, { push: null }));
 
 /** Every read is audited, so it is an action and no live query. No cache keeps the secret. */
 export const usePushSecret = (queue: string) =>
   useAction({
-    mutationFn: (command: 'read' | 'rotate') => {
-      const read = () => client.queues.pushSecret(queue);
-      return command === 'read'
-        ? read()
-        : rotateOnce(['push secret', queue], () => client.queues.rotatePushSecret(queue), read);
-    },
+    mutationFn: (command: 'read' | 'rotate') =>
+      command === 'read' ? client.queues.pushSecret(queue) : client.queues.rotatePushSecret(queue),
     gcTime: 0,
   });
 

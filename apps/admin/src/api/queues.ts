@@ -10,9 +10,9 @@ import { useQuery } from '@tanstack/react-query';
 import { client, useChange, useRead } from './client.js';
 import { useLiveList } from './live/live-list.js';
 import { useLive, type LiveScope } from './live/live-updates.js';
+import { savedExcept } from './lost-answers.js';
 import type { QueueSort } from './queue-sort.js';
 import { changePause, type PauseChange, type PauseState } from './pauses.js';
-import { saveVersion, shownOfPush } from './stored-changes.js';
 
 const nameOf = ({ name }: Queue): string => name;
 
@@ -95,20 +95,10 @@ export const useBacklog = (name: string) => {
   });
 };
 
-const saveQueue = (name: string, given: QueueConfiguration, onlyVersion?: number): Promise<Queue> => {
-  const configuration = withShortRetention(given);
-  const { push } = configuration;
-  return saveVersion({
-    name: ['queue', name, configuration],
-    version: onlyVersion,
-    values: { ...configuration, push: push && shownOfPush(push) },
-    send: () =>
-      client.queues.put(name, configuration, {
-        condition: onlyVersion === undefined ? { onlyCreate: true } : { onlyVersion },
-      }),
-    read: () => client.queues.get(name),
+const saveQueue = (name: string, configuration: QueueConfiguration, onlyVersion?: number): Promise<Queue> =>
+  client.queues.put(name, withShortRetention(configuration), {
+    condition: onlyVersion === undefined ? { onlyCreate: true } : { onlyVersion },
   });
-};
 
 /** Replaces a queue's configuration; refused when its version is not `onlyVersion`. */
 export const useConfigureQueue = (queue: string, onlyVersion: number, stored: Retention) =>
@@ -118,15 +108,9 @@ export const useConfigureQueue = (queue: string, onlyVersion: number, stored: Re
       return await saveQueue(queue, configuration, onlyVersion);
     // The form shows `keepDead` beside the time, so the operator means both. Spool takes that only in a patch.
     const others = { ...configuration, retention: { ...retention, deadMs: stored.deadMs } };
-    const { version } = await saveQueue(queue, others, onlyVersion);
+    await saveQueue(queue, others, onlyVersion);
     const patch = { retention: { deadMs: retention.deadMs, keepDead: true } };
-    return await saveVersion({
-      name: ['queue', queue, patch],
-      version,
-      values: patch,
-      send: () => client.queues.patch(queue, patch),
-      read: () => client.queues.get(queue),
-    });
+    return await client.queues.patch(queue, patch).catch(savedExcept('the time to keep dead tasks'));
   });
 
 /** Creates a queue; refused when one of that name exists. */

@@ -10,9 +10,9 @@ import { skipToken, useQuery } from '@tanstack/react-query';
 import { client, useAction, useChange, useRead } from './client.js';
 import { useLiveList } from './live/live-list.js';
 import type { LiveScope } from './live/live-updates.js';
+import { savedExcept } from './lost-answers.js';
 import { payloadClient } from './payload-client.js';
 import { changePause, type PauseChange, type PauseState } from './pauses.js';
-import { saveVersion } from './stored-changes.js';
 
 const nameOf = ({ name }: Schedule): string => name;
 
@@ -78,15 +78,8 @@ const saveSchedule = (
   onlyVersion: number | undefined,
 ) => {
   const body = { ...withShortCatchUp(settings), task: { ...task, payload: new JsonText(payloadText) } };
-  return saveVersion({
-    name: ['schedule', name, body],
-    version: onlyVersion,
-    values: body,
-    send: () =>
-      payloadClient().schedules.put(name, body, {
-        condition: onlyVersion === undefined ? { onlyCreate: true } : { onlyVersion },
-      }),
-    read: () => client.schedules.get(name),
+  return payloadClient().schedules.put(name, body, {
+    condition: onlyVersion === undefined ? { onlyCreate: true } : { onlyVersion },
   });
 };
 
@@ -98,15 +91,9 @@ export const useSaveSchedule = (stored: Schedule | undefined) =>
       return await saveSchedule(draft, stored?.version);
     // The form shows `catchUpBeyondWindow` beside the window, so the operator means both. Spool takes that only in a patch.
     const others = { ...draft, settings: { ...settings, catchUpWindowMs: stored.catchUpWindowMs } };
-    const { version } = await saveSchedule(others, stored.version);
+    await saveSchedule(others, stored.version);
     const patch = { catchUpWindowMs: settings.catchUpWindowMs, catchUpBeyondWindow: true };
-    return await saveVersion({
-      name: ['schedule', name, patch],
-      version,
-      values: patch,
-      send: () => client.schedules.patch(name, patch),
-      read: () => client.schedules.get(name),
-    });
+    return await client.schedules.patch(name, patch).catch(savedExcept('the catch-up window'));
   });
 
 const pauseOf = ({ paused, note, version, updatedAt }: Schedule): PauseState => ({

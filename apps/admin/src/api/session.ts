@@ -3,7 +3,7 @@ import { queryOptions, useQuery, useQueryClient, type QueryClient } from '@tanst
 import { observable } from '../ui/observable.js';
 import { client, errorOf, idOf, isSignedOut, useAction, useChange } from './client.js';
 import { useLiveList } from './live/live-list.js';
-import { UnknownOutcome } from './lost-answers.js';
+import { UnusualOutcome } from './lost-answers.js';
 
 const sessionStaleMs = 60_000;
 
@@ -114,7 +114,9 @@ const signOut = async (source: Session['source'] | undefined): Promise<string | 
 export const useSignOut = () => {
   const queryClient = useQueryClient();
   return useAction({
-    mutationFn: signOut,
+    // An earlier try, whose answer was lost, may have ended the session.
+    mutationFn: (source: Session['source'] | undefined) =>
+      signOut(source).catch((error: unknown) => (isSignedOut(error) ? null : Promise.reject(errorOf(error)))),
     onSuccess: () => {
       sessionEnd.set('signed-out');
       queryClient.clear();
@@ -141,7 +143,7 @@ export const useChangePassword = () =>
       await client.session.changePassword(change);
       isPasswordInDoubt.set(false);
     } catch (error) {
-      isPasswordInDoubt.set(wasInDoubt || error instanceof UnknownOutcome);
+      isPasswordInDoubt.set(wasInDoubt || error instanceof UnusualOutcome);
       throw error;
     }
   });

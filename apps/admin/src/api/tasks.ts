@@ -15,7 +15,6 @@ import { deleteDeadTask } from './dead-tasks.js';
 import { pageSize, useLiveList } from './live/live-list.js';
 import { payloadClient } from './payload-client.js';
 import { editQuery } from './payload-edit.js';
-import { hasValues } from './stored-changes.js';
 
 /** A task with payload and history. */
 export const useTask = (id: string) =>
@@ -101,8 +100,12 @@ type TaskSetting = Pick<TaskDetail, 'scheduledAt'> | Pick<TaskDetail, 'priority'
 /** Gives a task its previous time or priority, unless somebody has replaced the value that this tab has set. */
 export const undoTaskChange = async (id: string, own: TaskSetting, before: TaskSetting): Promise<void> => {
   const present = await client.tasks.get(id);
-  if (hasValues(present, before)) return;
-  if (!hasValues(present, own)) throw new Error(`Task ${id} has changed again since, so it stays as it is.`);
+  const has = (setting: TaskSetting): boolean =>
+    'priority' in setting
+      ? present.priority === setting.priority
+      : present.scheduledAt === setting.scheduledAt;
+  if (has(before)) return;
+  if (!has(own)) throw new Error(`Task ${id} has changed again since, so it stays as it is.`);
   await ('priority' in before
     ? client.tasks.setPriority(id, before.priority)
     : client.tasks.reschedule(id, before.scheduledAt));

@@ -18,8 +18,6 @@ import { client, idOf, useChange, useRead, type Reasoned } from './client.js';
 import { threadScopes } from './earlier-dead.js';
 import { pageSize, useLiveList } from './live/live-list.js';
 import type { LiveScope } from './live/live-updates.js';
-import { sendOrFind } from './lost-answers.js';
-import { isTaskGone } from './stored-changes.js';
 
 interface ThreadFilter {
   readonly queue: string | undefined;
@@ -103,22 +101,16 @@ export const useHold = ({ threadId, queue }: ThreadKey) =>
 
 /** Ends a hold: by a release, or by a decision about the dead task. */
 export const useEndHold = ({ threadId, queue }: ThreadKey, deadTaskId: string | undefined) =>
-  useChange(({ action, ...reason }: Reasoned & { readonly action: Resolution | 'release' }) =>
-    sendOrFind<{ readonly newId?: string | undefined }>({
-      name: ['end hold', threadId, queue, action, deadTaskId],
-      send: () =>
-        action === 'release'
-          ? client.threads.release(threadId, { queue, ...reason })
-          : client.threads.resolve(threadId, { queue, action, deadTaskId, ...reason }),
-      find: async () => {
-        const { items } = await client.threads.holds({ threadId });
-        if (items.some((held) => held.queue === (queue ?? null))) return undefined;
-        if (deadTaskId === undefined || action === 'release') return {};
-        if (await isTaskGone(deadTaskId)) return action === 'retry' ? undefined : {};
-        const { restartedAs: newId } = await client.tasks.get(deadTaskId);
-        return action === (newId === undefined ? 'skip' : 'retry') ? { newId } : undefined;
-      },
-    }),
+  useChange(
+    ({
+      action,
+      ...reason
+    }: Reasoned & { readonly action: Resolution | 'release' }): Promise<{
+      readonly newId?: string | undefined;
+    }> =>
+      action === 'release'
+        ? client.threads.release(threadId, { queue, ...reason }).then(() => ({}))
+        : client.threads.resolve(threadId, { queue, action, deadTaskId, ...reason }),
   );
 
 /** A dead task that holds its thread. */
@@ -131,18 +123,11 @@ export interface HoldingTask {
 export const useDropTasks = () =>
   useChange(async ({ tasks, ...reason }: Reasoned & { readonly tasks: readonly HoldingTask[] }) => {
     for (const { id, holds } of tasks)
-      await sendOrFind({
-        name: ['drop', id],
-        send: () =>
-          client.threads
-            .resolve(holds.threadId, {
-              queue: holds.queue ?? undefined,
-              action: 'drop',
-              deadTaskId: id,
-              ...reason,
-            })
-            .then(() => true),
-        find: async () => (await isTaskGone(id)) || undefined,
+      await client.threads.resolve(holds.threadId, {
+        queue: holds.queue ?? undefined,
+        action: 'drop',
+        deadTaskId: id,
+        ...reason,
       });
   });
 

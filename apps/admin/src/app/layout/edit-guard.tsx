@@ -8,6 +8,7 @@ import { Button, getDefaultZIndex, Group, Modal } from '@mantine/core';
 import { useRouter } from '@tanstack/react-router';
 import { useEffect } from 'react';
 import { sessionEnd } from '../../api/session.js';
+import { unansweredRequests } from '../../ui/forms/unanswered.js';
 import { hasEdits, mayDiscard, openForms, pendingAnswer } from '../../ui/forms/unsaved-edits.js';
 import { useObservable } from '../../ui/observable.js';
 import { subjectOf } from './address-subject.js';
@@ -34,6 +35,7 @@ export const EditGuard = () => {
   useEffect(() => () => pendingAnswer.get()?.(false), []);
   if (answer === null) return null;
   const isSecret = hasEdits('secret');
+  const unsaved = unansweredRequests.get().length === 0 ? 'has not been saved' : 'may not have been saved';
   return (
     <Modal
       opened
@@ -44,9 +46,7 @@ export const EditGuard = () => {
       zIndex={getDefaultZIndex('popover')}
       onClose={() => answer(false)}
     >
-      <p className="dialog-text">
-        {isSecret ? 'It cannot be shown again.' : 'What you entered has not been saved.'}
-      </p>
+      <p className="dialog-text">{isSecret ? 'It cannot be shown again.' : `What you entered ${unsaved}.`}</p>
       <Group justify="flex-end" gap="xs" mt="md">
         <Button variant="default" c="var(--state-dead)" onClick={() => answer(true)}>
           Discard

@@ -9,6 +9,7 @@ import { client, errorOf } from '../../api/client.js';
 import { pollIntervalMs, useLive, useLiveUpdates, type LiveState } from '../../api/live/live-updates.js';
 import { sessionEnd } from '../../api/session.js';
 import { AmongQueues } from '../../features/addresses/queue-name.js';
+import { UnansweredToasts } from '../../features/changes/unanswered-toasts.js';
 import { ErrorNotice, FactSkeletons } from '../../features/reads/query-result.js';
 import { withBasePath } from '../../ui/base-path.js';
 import { formatDuration } from '../../ui/format.js';
@@ -151,6 +152,7 @@ export const AppLayout = () => {
         </main>
         <DialogHost />
         <EditGuard />
+        <UnansweredToasts />
         <PaletteHost />
         <KeyHelp />
       </div>

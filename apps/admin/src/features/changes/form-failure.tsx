@@ -1,11 +1,10 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { isSignedOut } from '../../api/client.js';
-import { UnknownOutcome } from '../../api/lost-answers.js';
+import { UnusualOutcome } from '../../api/lost-answers.js';
 import { showMarks } from '../../ui/text/direction-marks.js';
 import { describeAtField, describeIssue } from '../reads/console-words.js';
 import { describeError, sessionEndedText } from '../reads/query-result.js';
 import type { Refusal, Refusals } from './schema-form.js';
-import { OutcomeAdvice } from './unknown-outcome.js';
 import './form-panel.css';
 
 /** Unfolds an element, and moves the focus to it. In the middle of the view, no sticky footer covers its message. */
@@ -45,6 +44,8 @@ export const FormFailure = ({ refusals, error, describe = describeError }: FormF
     if (error !== null) report(error);
   }, [error]);
   const explain = useEffectEvent((refusal: Refusal, form: Element) => {
+    if (error instanceof UnusualOutcome && refusal.issues.length === 0)
+      return setSaid({ refusal, text: describeError(error) });
     if (refusal.issues.length === 0 && error !== null)
       return setSaid({ refusal, text: isSignedOut(error) ? sessionEndedText : describe(error) });
     const marked = markedFieldsOf(form);
@@ -67,17 +68,7 @@ export const FormFailure = ({ refusals, error, describe = describeError }: FormF
   const text = said?.refusal === latest ? said.text : '';
   return (
     <p ref={paragraph} className="form-failure" hidden={text === ''} tabIndex={-1}>
-      {text !== '' && (
-        <span role="alert">
-          {error instanceof UnknownOutcome && latest?.issues.length === 0 ? (
-            <>
-              The outcome is unknown. <OutcomeAdvice error={error} />
-            </>
-          ) : (
-            text
-          )}
-        </span>
-      )}
+      {text !== '' && <span role="alert">{text}</span>}
     </p>
   );
 };

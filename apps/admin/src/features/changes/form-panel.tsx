@@ -1,7 +1,7 @@
 import { Button, Group, Modal } from '@mantine/core';
 import { useState, type FormEventHandler, type KeyboardEvent, type ReactNode } from 'react';
 import { sessionEnd } from '../../api/session.js';
-import { CopyText } from '../../ui/buttons/buttons.js';
+import { CopyText, FormFields, SubmitButton } from '../../ui/buttons/buttons.js';
 import { guardPageForm, guardSecret, pendingAnswer, releaseEdits } from '../../ui/forms/unsaved-edits.js';
 import { useObservable } from '../../ui/observable.js';
 import { SidePanel } from '../../ui/page/page.js';
@@ -36,16 +36,14 @@ export const PanelForm = (props: PanelFormProps) => {
       ref={guardPageForm}
       onKeyDown={closeOnEscape}
     >
-      {children}
+      <FormFields isBusy={isBusy}>{children}</FormFields>
       <div className="form-footer">
         <FormFailure {...failure} />
         <Group justify="flex-end" gap="xs">
           <Button variant="default" onClick={onClose}>
             Cancel
           </Button>
-          <Button type="submit" loading={isBusy}>
-            {submitLabel}
-          </Button>
+          <SubmitButton isBusy={isBusy}>{submitLabel}</SubmitButton>
         </Group>
       </div>
     </form>

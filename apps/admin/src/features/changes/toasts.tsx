@@ -2,12 +2,11 @@ import { notifications } from '@mantine/notifications';
 import { counted, type ItemRefusal } from '@spool/contracts';
 import { useState, type ReactNode } from 'react';
 import { isSignedOut, useChange } from '../../api/client.js';
-import { UnknownOutcome } from '../../api/lost-answers.js';
+import { UnusualOutcome } from '../../api/lost-answers.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
 import { undoKeys, useKeyCommands } from '../../ui/keys.js';
 import { visibleNode } from '../../ui/text/text.js';
 import { describeError, sessionEndedText } from '../reads/query-result.js';
-import { OutcomeAdvice } from './unknown-outcome.js';
 
 export const toastFrame = { withBorder: true, closeButtonProps: { 'aria-label': 'Close' } };
 
@@ -19,36 +18,22 @@ export const showSuccess = (message: ReactNode): void => {
   notifications.show({ message: visibleNode(message), autoClose: toastMs, ...toastFrame });
 };
 
-/** Says that a click has made no change beyond that of an earlier try, whose outcome was unknown. */
-export const showRepeat = (): void => {
-  notifications.show({
-    id: 'repeat',
-    message: 'This counted as a repeat of your earlier try. Nothing was done a second time.',
-    autoClose: undoToastMs,
-    color: 'var(--state-paused)',
-    ...toastFrame,
-  });
+/** A toast that stays until the operator closes it. */
+export const lastingToast = {
+  ...toastFrame,
+  autoClose: false,
+  // Mantine dims the text below a title, to less than the contrast that WCAG asks for.
+  styles: { description: { color: 'var(--text)' } },
 };
 
-/** Shows why an action failed, until the operator closes it. `title` is left out if the action may have succeeded. */
+/** Shows why an action failed. `title` is left out if the action may have succeeded. */
 export const showFailure = (title: string, error: Error): void => {
-  notifications.show({
-    ...(error instanceof UnknownOutcome
-      ? {
-          title: 'The outcome is unknown',
-          message: <OutcomeAdvice error={error} />,
-          color: 'var(--state-paused)',
-        }
-      : {
-          title: visibleNode(title),
-          message: isSignedOut(error) ? sessionEndedText : describeError(error),
-          color: 'var(--state-dead)',
-        }),
-    autoClose: false,
-    ...toastFrame,
-    // Mantine dims the text below a title, to less than the contrast that WCAG asks for.
-    styles: { description: { color: 'var(--text)' } },
-  });
+  const message = isSignedOut(error) ? sessionEndedText : describeError(error);
+  notifications.show(
+    error instanceof UnusualOutcome
+      ? { ...toastFrame, message, autoClose: undoToastMs, color: 'var(--state-paused)' }
+      : { ...lastingToast, message, title: visibleNode(title), color: 'var(--state-dead)' },
+  );
 };
 
 const maxReasons = 3;

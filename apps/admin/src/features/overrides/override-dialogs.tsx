@@ -10,7 +10,7 @@ import {
 import type { ReactNode } from 'react';
 import { useController, useWatch } from 'react-hook-form';
 import { z } from 'zod';
-import { UnknownOutcome } from '../../api/lost-answers.js';
+import { UnusualOutcome } from '../../api/lost-answers.js';
 import { useAllOverrides, usePauseKey, useSetKeyLimits } from '../../api/overrides.js';
 import { useQueue } from '../../api/queues.js';
 import { DialogForm } from '../../ui/buttons/buttons.js';
@@ -20,7 +20,6 @@ import { RelativeTime, useZone, zoneName } from '../../ui/time/time.js';
 import { FormFailure } from '../changes/form-failure.js';
 import { useSchemaForm } from '../changes/schema-form.js';
 import { showSuccess } from '../changes/toasts.js';
-import { OutcomeAdvice } from '../changes/unknown-outcome.js';
 import { limit, limitValuesOf } from '../queues/limit-values.js';
 import { QueuesPicker } from '../queues/queue-picker.js';
 import { AuthoredText } from '../reads/authored-text.js';
@@ -61,17 +60,6 @@ const Failure = ({ children }: { readonly children: ReactNode }) => (
     {children}
   </p>
 );
-
-const NotPaused = ({ queue, error }: { readonly queue: string; readonly error: Error }) =>
-  error instanceof UnknownOutcome ? (
-    <Failure>
-      The outcome in {queue} is unknown. <OutcomeAdvice error={error} />
-    </Failure>
-  ) : (
-    <Failure>
-      The key was not paused in {queue}. {describeError(error)}
-    </Failure>
-  );
 
 const pauseForm = z.object({
   limitKey: limitKeySchema,
@@ -154,7 +142,10 @@ const PauseKeyForm = ({ limitKey, queues, onClose }: PauseKeyProps) => {
           <Failure>Nothing changed in {queuesOf(kept)}, where the key already has a longer pause.</Failure>
         )}
         {refused.map(({ queue, error }) => (
-          <NotPaused key={queue} queue={queue} error={error} />
+          <Failure key={queue}>
+            {error instanceof UnusualOutcome ? `${queue}:` : `The key was not paused in ${queue}.`}{' '}
+            {describeError(error)}
+          </Failure>
         ))}
         <FormFailure refusals={refusals} error={failure} />
       </Stack>

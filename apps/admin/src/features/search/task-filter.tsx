@@ -275,11 +275,12 @@ const SaveForm = ({ filter }: { readonly filter: string }) => {
         required
         pattern=".*\S.*"
         maxLength={limits.labelCharacters}
+        readOnly={save.isPending}
         value={name}
         error={save.error !== null && describeError(save.error)}
         onChange={(event) => setName(event.currentTarget.value)}
       />
-      <Button type="submit" variant="default">
+      <Button type="submit" variant="default" loading={save.isPending}>
         {isTaken ? 'Replace' : 'Save'}
       </Button>
       <Checkbox

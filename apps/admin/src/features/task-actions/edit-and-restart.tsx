@@ -3,6 +3,7 @@ import { JsonText, SpoolProblem } from '@spool/client';
 import type { TaskDetail } from '@spool/contracts';
 import { useState } from 'react';
 import { useRestartWithPayload } from '../../api/dead-tasks.js';
+import { UnusualOutcome } from '../../api/lost-answers.js';
 import { useMissingPermission } from '../../api/session.js';
 import { useTask } from '../../api/tasks.js';
 import { CopyText, DialogAction, DialogForm, type ActionButtonProps } from '../../ui/buttons/buttons.js';
@@ -62,7 +63,8 @@ const PayloadForm = ({ task, isDeleted, onDone }: PayloadFormProps) => {
   const reason = useReason();
   const issue = findPayloadIssue(text);
   const outcome = restart.data?.results[0];
-  const mayBeOwnRestart = restart.isPending || outcome?.status === 'ok';
+  const mayBeOwnRestart =
+    restart.isPending || restart.error instanceof UnusualOutcome || outcome?.status === 'ok';
   const isTooLate = (isDeleted || task.state !== 'DEAD') && !mayBeOwnRestart;
   const submit = () =>
     restart.run(

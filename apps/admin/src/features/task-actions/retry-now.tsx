@@ -14,13 +14,13 @@ import { showFailure, showUndoable } from '../changes/toasts.js';
 export const awaitsRetry = ({ state, attempt, scheduledAt }: TaskSummary, nowMs: number): boolean =>
   state === 'ENQUEUED' && attempt > 0 && Date.parse(scheduledAt) > nowMs;
 
-const RetryMessage = ({ operation: { id, done, total } }: { readonly operation: Operation }) => (
+const RetryMessage = ({ operation: { id, state, done, total } }: { readonly operation: Operation }) => (
   <span>
     <Link to="/operations/$operationId" params={{ operationId: id }}>
-      {done < total && `${formatCount(done)} of `}
+      {state !== 'running' && done < total && `${formatCount(done)} of `}
       {counted(total, 'task')}
     </Link>{' '}
-    {done === 1 ? 'is' : 'are'} due now
+    {state === 'running' ? 'will be due shortly' : `${done === 1 ? 'is' : 'are'} due now`}
   </span>
 );
 
@@ -52,7 +52,7 @@ export const RetryNowAction = ({ ids, onRetried, ...button }: RetryNowActionProp
             if (operation === null) return;
             showUndoable({
               message: <RetryMessage operation={operation} />,
-              undo: async () => describeUndo(await undoOperation(operation.id)),
+              undo: () => undoOperation(operation.id, describeUndo),
             });
           },
           notifyFailure: (error) => showFailure('Nothing was retried', error),

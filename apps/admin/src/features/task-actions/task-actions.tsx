@@ -6,7 +6,14 @@ import { useCancelOrRestore } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
 import { useDeleteTask, undoTaskChange, useReschedule, useSetPriority } from '../../api/tasks.js';
 import { ActionMenu } from '../../ui/buttons/action-menu.js';
-import { ActionButton, ConfirmedAction, DialogAction, DialogForm } from '../../ui/buttons/buttons.js';
+import {
+  ActionButton,
+  ConfirmedAction,
+  DialogAction,
+  DialogForm,
+  FormFields,
+  SubmitButton,
+} from '../../ui/buttons/buttons.js';
 import { fromDateField, toDateField } from '../../ui/format.js';
 import { useReason } from '../../ui/forms/reason-field.js';
 import { TimeField, type TypedTime } from '../../ui/forms/time-field.js';
@@ -57,23 +64,29 @@ const ScheduleForm = ({
         if (typedAt !== null) submit(typedAt);
       }}
     >
-      <TimeField
-        label="Run at"
-        description={zoneName(zone)}
-        required
-        withAsterisk={false}
-        data-autofocus
-        value={value}
-        onChange={setValue}
-      />
+      <FormFields isBusy={reschedule.isPending}>
+        <TimeField
+          label="Run at"
+          description={zoneName(zone)}
+          required
+          withAsterisk={false}
+          data-autofocus
+          value={value}
+          onChange={setValue}
+        />
+      </FormFields>
       {typedAt !== null && <Forecast request={{ action: 'reschedule', ids: [id], scheduledAt: typedAt }} />}
       <Group justify="flex-end" gap="xs" mt="md">
-        <Button variant="default" onClick={() => submit(new Date(serverNowMs()).toISOString())}>
+        <Button
+          variant="default"
+          disabled={reschedule.isPending}
+          onClick={() => submit(new Date(serverNowMs()).toISOString())}
+        >
           Run now
         </Button>
-        <Button type="submit" loading={reschedule.isPending} disabled={typedAt === null}>
+        <SubmitButton isBusy={reschedule.isPending} isDisabled={typedAt === null}>
           Reschedule
-        </Button>
+        </SubmitButton>
       </Group>
     </form>
   );
@@ -203,7 +216,7 @@ const CancelOrRestoreAction = ({ task }: TaskProps) => {
   const run = (close?: () => void) =>
     change.run(action, {
       onSuccess: () => close?.(),
-      notify: () => showSuccess(`Task ${id} is ${done}`),
+      notify: (isDone) => showSuccess(`Task ${id} is ${isDone ? done : `being ${done}`}`),
       notifyFailure: (error) => showFailure(`Task ${id} was not ${done}`, error),
     });
   // Only a join or an expiry can make the change irreversible.

@@ -49,6 +49,7 @@ export const RestartedTask = ({ id, newId }: { readonly id: string; readonly new
 const RestartMessage = ({ ids, newId, operation }: RestartResult) => {
   const [id = ''] = ids;
   if (ids.length === 1 && newId !== null) return <RestartedTask id={id} newId={newId} />;
+  if (operation.state === 'running') return `The restart of ${counted(operation.total, 'task')} has begun`;
   const missing = ids.length - operation.total;
   return (
     <span>
@@ -75,7 +76,7 @@ const showRestart = (restart: RestartResult): void =>
         </Link>
       </>
     ),
-    undo: async () => describeUndo(await undoOperation(restart.operation.id), restart.ids),
+    undo: () => undoOperation(restart.operation.id, (undone) => describeUndo(undone, restart.ids)),
   });
 
 /** The other dead tasks can be many, expired or in other queues, so the operator sees their preview first. */

@@ -7,11 +7,9 @@ import {
   type AlertChannel,
   type AlertChannelType,
 } from '@spool/contracts';
-import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { useChannelSecret, usePutChannel } from '../../api/alerts.js';
-import { UnknownOutcome } from '../../api/lost-answers.js';
 import { PanelForm } from '../../features/changes/form-panel.js';
 import { useSchemaForm } from '../../features/changes/schema-form.js';
 import { PreviousSecret, RotateSecret } from '../../features/changes/signing-secret.js';
@@ -127,10 +125,7 @@ interface ChannelPanelProps {
 }
 
 export const ChannelPanel = ({ channel, channels, onClose }: ChannelPanelProps) => {
-  // A save without an answer may have created its channel, which the next save must be able to replace.
-  const [ownNames, setOwnNames] = useState<readonly string[]>([]);
-  const takenNames =
-    channel === undefined ? channels.map(({ name }) => name).filter((name) => !ownNames.includes(name)) : [];
+  const takenNames = channel === undefined ? channels.map(({ name }) => name) : [];
   const { form, field, submit, refusals } = useSchemaForm(formOf(takenNames), valuesOf(channel));
   const type = useWatch({ control: form.control, name: 'type' });
   const { run, isPending, error } = usePutChannel(channel);
@@ -147,9 +142,6 @@ export const ChannelPanel = ({ channel, channels, onClose }: ChannelPanelProps) 
           run(values, {
             onSuccess: afterSave(onClose),
             notify: () => showSuccess(`Saved ${values.name}`),
-            notifyFailure: (failure) => {
-              if (failure instanceof UnknownOutcome) setOwnNames([...ownNames, values.name]);
-            },
           }),
         )}
       >

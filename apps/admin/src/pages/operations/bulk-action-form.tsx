@@ -24,6 +24,7 @@ import { SideEffectsNotice } from '../../features/operations/side-effects.js';
 import { QueuePicker } from '../../features/queues/queue-picker.js';
 import { priorityChoices } from '../../features/task-actions/task-actions.js';
 import { incompleteTimeText, TimeField } from '../../ui/forms/time-field.js';
+import { FormFields } from '../../ui/buttons/buttons.js';
 import { guardPageForm, releaseEdits } from '../../ui/forms/unsaved-edits.js';
 import { timeOfField, useZone, zoneName } from '../../ui/time/time.js';
 import { ExcessNotice, StartButton } from './bulk-action-start.js';
@@ -272,7 +273,9 @@ export const BulkActionForm = (props: BulkActionFormProps) => {
   return (
     <div className="page-section bulk-action-confirmation">
       <form className="bulk-action-form" ref={guardPageForm} onSubmit={(event) => event.preventDefault()}>
-        {!isRestart && <OptionFields action={action} form={form} preview={preview} />}
+        <FormFields isBusy={create.isPending}>
+          {!isRestart && <OptionFields action={action} form={form} preview={preview} />}
+        </FormFields>
         <StartButton
           action={action}
           count={preview.eligible}
@@ -282,7 +285,9 @@ export const BulkActionForm = (props: BulkActionFormProps) => {
           note={isRestart ? describeCanary(canary, preview) : undefined}
           onStart={() => void submit()}
         />
-        {isRestart && <RestartOptions form={form} preview={preview} first={first} />}
+        <FormFields isBusy={create.isPending}>
+          {isRestart && <RestartOptions form={form} preview={preview} first={first} />}
+        </FormFields>
       </form>
       {refused === preview && <ExcessNotice action={action} count={preview.eligible} onPreview={onPreview} />}
       {action === 'reschedule' && <ExpiringTasks operation={operation} control={control} />}

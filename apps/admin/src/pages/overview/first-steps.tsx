@@ -1,4 +1,4 @@
-import { Button, TextInput } from '@mantine/core';
+import { TextInput } from '@mantine/core';
 import { queueConfiguration, queueName, type Queue } from '@spool/contracts';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useCreateQueue } from '../../api/queues.js';
@@ -6,7 +6,7 @@ import { useMissingPermission, useSession } from '../../api/session.js';
 import { showUndoable } from '../../features/changes/toasts.js';
 import { describeError } from '../../features/reads/query-result.js';
 import { StatusIcon } from '../../features/tasks/task-status.js';
-import { ActionButton } from '../../ui/buttons/buttons.js';
+import { ActionButton, SubmitButton } from '../../ui/buttons/buttons.js';
 import { FirstRestart } from './first-restart.js';
 import { setFirstStepsClosed, type Progress } from './first-steps-progress.js';
 import { FirstWorker } from './first-worker.js';
@@ -37,6 +37,7 @@ const CreateQueue = () => {
           aria-label="Name of the queue"
           autoComplete="off"
           spellCheck={false}
+          readOnly={isPending}
           value={typed}
           error={issue ?? (error && describeError(error))}
           onChange={(event) => {
@@ -44,9 +45,7 @@ const CreateQueue = () => {
             setTyped(event.currentTarget.value);
           }}
         />
-        <Button type="submit" loading={isPending}>
-          Create queue
-        </Button>
+        <SubmitButton isBusy={isPending}>Create queue</SubmitButton>
       </form>
     </>
   );

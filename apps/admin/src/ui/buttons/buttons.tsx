@@ -10,7 +10,8 @@ import {
 } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { IconCheck, IconCopy } from '@tabler/icons-react';
-import { Children, type ComponentProps, type FormEvent, type ReactNode } from 'react';
+import { Children, useEffect, useRef, type ComponentProps, type FormEvent, type ReactNode } from 'react';
+import { useUnanswered } from '../forms/unanswered.js';
 import { guardDialogForm, releaseEdits } from '../forms/unsaved-edits.js';
 import { dismissDialog, openDialog, type HostedDialog } from '../page/dialogs.js';
 import { DialogContent, usePageCommand } from '../page/page.js';
@@ -36,8 +37,19 @@ const focusableButton = (props: ComponentProps<'button'>) => (
   <button type="button" {...props} disabled={false} />
 );
 
+const sendAgainLabel = 'Send again';
+
+/** While the request of a busy button has no answer, the button sends that request again. */
+const useSendAgain = (props: ActionButtonProps): ActionButtonProps => {
+  const { sendAgain = null } = useUnanswered(props.isBusy === true) ?? {};
+  if (sendAgain === null) return props;
+  const name = `${sendAgainLabel}: ${props.name ?? props.label}`;
+  return { ...props, label: sendAgainLabel, name, onClick: sendAgain, isBusy: false, disabledReason: null };
+};
+
 /** A button that can be focused while it is disabled or busy, and shows why it is disabled. */
-export const ActionButton = (props: ActionButtonProps) => {
+export const ActionButton = (given: ActionButtonProps) => {
+  const props = useSendAgain(given);
   const {
     label,
     onClick,
@@ -78,6 +90,42 @@ export const ActionButton = (props: ActionButtonProps) => {
   );
 };
 
+interface BusyProps {
+  readonly isBusy: boolean;
+  readonly children: ReactNode;
+}
+
+/** The fields of a form. They are locked while its request has no answer, because an edit would not be sent again. */
+export const FormFields = ({ isBusy, children }: BusyProps) => (
+  <fieldset className="form-fields" role="none" disabled={useUnanswered(isBusy) !== undefined}>
+    {children}
+  </fieldset>
+);
+
+/** Submits a form. While the form's request has no answer, it sends that request again. */
+export const SubmitButton = ({
+  isBusy,
+  isDisabled,
+  children,
+}: BusyProps & { readonly isDisabled?: boolean }) => {
+  const { sendAgain = null } = useUnanswered(isBusy) ?? {};
+  const button = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    const isTypingElsewhere = document.activeElement?.matches('input:enabled, textarea:enabled');
+    if (sendAgain !== null && isTypingElsewhere !== true) button.current?.focus();
+  }, [sendAgain]);
+  // With one element for both, the click that sends again would also submit the form.
+  return sendAgain === null ? (
+    <Button type="submit" loading={isBusy} disabled={isDisabled === true}>
+      {children}
+    </Button>
+  ) : (
+    <Button key="again" ref={button} onClick={() => sendAgain()}>
+      {sendAgainLabel}
+    </Button>
+  );
+};
+
 interface DialogButtonsProps {
   readonly onCancel: () => void;
   readonly label?: string | undefined;
@@ -112,11 +160,11 @@ export const DialogForm = (props: DialogFormProps) => {
         onSubmit(event);
       }}
     >
-      {children}
+      <FormFields isBusy={isBusy}>{children}</FormFields>
       <DialogButtons onCancel={dismissDialog}>
-        <Button type="submit" loading={isBusy} disabled={isDisabled}>
+        <SubmitButton isBusy={isBusy} isDisabled={isDisabled}>
           {submitLabel}
-        </Button>
+        </SubmitButton>
       </DialogButtons>
     </form>
   );
@@ -158,11 +206,13 @@ export const ConfirmedAction = (props: ConfirmedActionProps) => {
   const [isOpen, { open, close }] = useDisclosure(false);
   return (
     <>
-      <ActionButton {...button} onClick={open} />
+      <ActionButton {...button} isBusy={isBusy} onClick={open} />
       <Modal opened={isOpen} onClose={close} title={visibleNode(title)} size={dialogSize}>
         <DialogContent>
           {/* A link in the dialog asks before it discards a typed reason. */}
-          <div ref={guardDialogForm}>{Children.map(children, visibleNode)}</div>
+          <div ref={guardDialogForm}>
+            <FormFields isBusy={isBusy}>{Children.map(children, visibleNode)}</FormFields>
+          </div>
           <DialogButtons onCancel={close} label={dismissLabel}>
             <ActionButton
               label={confirmLabel}
