@@ -91,7 +91,7 @@ const exitCodeOf = (problem: SpoolProblem): ExitCode => {
 export const isOutcomeUnknown = (error: unknown): boolean =>
   error instanceof SpoolConnectionError ||
   error instanceof SpoolTimeoutError ||
-  (error instanceof SpoolProblem && (error.status >= 500 || isForeignAnswer(error)));
+  (error instanceof SpoolProblem && error.mayHaveTakenEffect);
 
 /** The report of an error that ends the program; null for a bug of the program. */
 export const errorReportOf = (error: unknown): ErrorReport | null => {

@@ -43,7 +43,12 @@ export interface ProblemDescription {
   readonly retryAfterMs: number | null;
   /** For a `dedup_conflict`, the task that already has the key. For a failed wait, the awaited task. Otherwise null. */
   readonly taskId: string | null;
+  /** Whether the call may have changed something all the same. Repeat such a call only with its idempotency key. */
+  readonly mayHaveTakenEffect?: boolean | undefined;
 }
+
+/** A gateway that responds with a client error has not passed the request on, unless it has given up waiting. */
+const isRefusal = (status: number): boolean => status >= 400 && status < 499 && status !== 408;
 
 /**
  * Spool refused a call. Branch on `code`, because the wording of the message can change. The code
@@ -68,6 +73,7 @@ export class SpoolProblem extends Error implements ProblemDescription {
   readonly errors: NonNullable<Problem['errors']>;
   readonly retryAfterMs: number | null;
   readonly taskId: string | null;
+  readonly mayHaveTakenEffect: boolean;
 
   constructor(description: Omit<ProblemDescription, 'taskId'> & Partial<Pick<ProblemDescription, 'taskId'>>) {
     super(description.detail);
@@ -79,6 +85,7 @@ export class SpoolProblem extends Error implements ProblemDescription {
     this.errors = description.errors;
     this.retryAfterMs = description.retryAfterMs;
     this.taskId = description.taskId ?? null;
+    this.mayHaveTakenEffect = description.mayHaveTakenEffect ?? !isRefusal(description.status);
   }
 }
 
@@ -209,10 +216,20 @@ export const localProblem = (code: ProblemCode, title: string, detail: string): 
 export const problemFrom = (response: ResponseHead, text: string): SpoolProblem => {
   const parsed = problemOfAnyCode.safeParse(parsedJson(text));
   if (!parsed.success) return unexpectedAnswer(response);
-  const { status, title, requestId, errors = [], taskId = null } = parsed.data;
+  const { status, title, requestId, errors = [], taskId = null, mayHaveTakenEffect } = parsed.data;
   const code = problemCode.safeParse(parsed.data.code).data ?? 'unexpected_answer';
   // The detail mentions a redirect, because a redirect can turn a POST into a GET and drop the API key.
   const detail = `${parsed.data.detail}${response.redirected ? ` Spool responded${redirectOf(response)}.` : ''}`;
   const retryAfterMs = retryAfterMsOf(response);
-  return new SpoolProblem({ code, status, title, detail, requestId, errors, retryAfterMs, taskId });
+  return new SpoolProblem({
+    code,
+    status,
+    title,
+    detail,
+    requestId,
+    errors,
+    retryAfterMs,
+    taskId,
+    mayHaveTakenEffect,
+  });
 };

@@ -13,8 +13,8 @@ export interface RetryOptions {
   /** The longest delay, in milliseconds, unless the server asks for more. The default is 5,000. */
   readonly maxDelayMs?: number;
   /**
-   * Adds a random `Idempotency-Key` to calls that create something, so that the client can retry them without
-   * creating a duplicate. The default is false.
+   * Adds a random `Idempotency-Key` to calls that change something, so that the client can retry them without
+   * a second effect. The default is false.
    *
    * @see `docs/guides/deduplication.md#repeat-an-enqueue-safely`
    */
@@ -120,18 +120,16 @@ export const hasDedupKeys = (route: Route, body: unknown): boolean => {
 export const hasIdempotencyKey = (headers: SentCall['headers']): boolean =>
   Object.keys(headers).some((name) => name.toLowerCase() === 'idempotency-key');
 
-const takesIdempotencyKey = (route: Route): boolean => 'takesIdempotencyKey' in route;
-
 /** Whether a call may be sent again when its effect is unknown. A dequeue is never sent again. */
 const isIdempotent = (call: SentCall): boolean =>
   call.route.method === 'GET' ||
   idempotentRoutes.has(call.route) ||
   call.hasDedupKeys ||
-  (takesIdempotencyKey(call.route) && hasIdempotencyKey(call.headers));
+  (call.route.takesIdempotencyKey === true && hasIdempotencyKey(call.headers));
 
 /** Adds a random `Idempotency-Key` to a call that accepts one, and is not yet safe to repeat. */
 export const withIdempotencyKey = (call: SentCall): SentCall =>
-  takesIdempotencyKey(call.route) && !isIdempotent(call)
+  call.route.takesIdempotencyKey === true && !isIdempotent(call)
     ? { ...call, headers: { ...call.headers, 'idempotency-key': globalThis.crypto.randomUUID() } }
     : call;
 

@@ -190,6 +190,7 @@ export const alertRoutes = {
   testAlertChannel: route('POST', '/v1/alert-channels/:name/test', {
     permission: ['admin'],
     action: 'alert-channel.test',
+    takesIdempotencyKey: false,
     summary: 'Send a test message to an alert channel',
     params,
     query: noMembers,

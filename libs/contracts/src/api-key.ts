@@ -71,7 +71,6 @@ export const apiKeyRoutes = {
     summary: 'Create an API key; only this response shows the secret',
     query: noMembers,
     body: newApiKey,
-    takesIdempotencyKey: true,
     responses: { 201: createdApiKey },
   }),
   rotateApiKey: route('POST', '/v1/api-keys/:id/rotate', {
@@ -84,7 +83,6 @@ export const apiKeyRoutes = {
     params: apiKeyParams,
     query: noMembers,
     body: keyRotation,
-    takesIdempotencyKey: true,
     responses: { 200: createdApiKey },
   }),
   deleteApiKey: route('DELETE', '/v1/api-keys/:id', {

@@ -415,6 +415,7 @@ export const leaseRoutes = {
   dequeue: route('POST', '/v1/queues/:queue/dequeue', {
     permission: ['work'],
     action: 'task.dequeue',
+    takesIdempotencyKey: false,
     summary: 'Dequeue tasks, and optionally wait until a task is ready',
     description: paragraphs(
       'A dequeue with `types` skips all other tasks, which keep their places and use no attempt. If it skips the head of a thread, it cannot get the later tasks of that thread either. If thousands of limit keys have a more urgent backlog of another type, such a dequeue is slow, so give that type its own queue.',
@@ -430,6 +431,7 @@ export const leaseRoutes = {
   exchange: route('POST', '/v1/queues/:queue/exchange', {
     permission: ['work'],
     action: 'task.exchange',
+    takesIdempotencyKey: false,
     summary: 'Complete or fail tasks, and dequeue new tasks, in one transaction',
     description: paragraphs(
       'An exchange can complete and fail tasks of any queue, not only of the queue in its path. An exchange does not wait for new tasks if it completes or fails a task, or lists a task as `running`.',
@@ -447,6 +449,7 @@ export const leaseRoutes = {
   cancelDequeues: route('POST', '/v1/queues/:queue/cancel-dequeues', {
     permission: ['work'],
     action: 'task.release',
+    takesIdempotencyKey: false,
     summary: 'Cancel dequeues by their `Spool-Dequeue-Id`, and release their tasks',
     description: paragraphs(
       'Use this call when the response to a dequeue or an exchange is lost. Spool releases the tasks of that call without using up an attempt. Cancelling an exchange does not undo the completions and failures that the exchange reported.',
@@ -460,6 +463,7 @@ export const leaseRoutes = {
   keepaliveTasks: route('POST', '/v1/tasks/keepalive', {
     permission: ['work'],
     action: 'task.keepalive',
+    takesIdempotencyKey: false,
     summary: 'Extend several leases',
     description: paragraphs(
       'A lease that another transaction has locked does not delay the other leases. If it stays locked, its item gets `unavailable` after one second. A call whose leases are all locked gets 503 after six seconds. A keepalive for a reserved task gets `conflict`.',
@@ -484,6 +488,7 @@ export const leaseRoutes = {
   completeTasks: route('POST', '/v1/tasks/complete', {
     permission: ['work'],
     action: 'task.complete',
+    takesIdempotencyKey: false,
     summary: 'Complete several tasks',
     query: noMembers,
     body: completeBatch,
@@ -493,6 +498,7 @@ export const leaseRoutes = {
   failTasks: route('POST', '/v1/tasks/fail', {
     permission: ['work'],
     action: 'task.fail',
+    takesIdempotencyKey: false,
     summary: 'Report that several attempts have failed',
     query: noMembers,
     body: failBatch,
@@ -502,6 +508,7 @@ export const leaseRoutes = {
   releaseTasks: route('POST', '/v1/tasks/release', {
     permission: ['work'],
     action: 'task.release',
+    takesIdempotencyKey: false,
     summary: 'Give several tasks back without using up an attempt',
     query: noMembers,
     body: releaseBatch,
@@ -511,6 +518,7 @@ export const leaseRoutes = {
   keepaliveTask: route('POST', '/v1/tasks/:id/keepalive', {
     permission: ['work'],
     action: 'task.keepalive',
+    takesIdempotencyKey: false,
     summary: 'Extend one lease',
     params: taskParams,
     query: noMembers,
@@ -520,6 +528,7 @@ export const leaseRoutes = {
   completeTask: route('POST', '/v1/tasks/:id/complete', {
     permission: ['work'],
     action: 'task.complete',
+    takesIdempotencyKey: false,
     summary: 'Complete one task',
     description: paragraphs(
       'If you repeat a completion or a failure, you get `already_settled`, even if the task has run again since. Spool recognizes the token for as long as it keeps the ended task, or the failed attempt in the task’s history. After that, you get `task_not_found`. The token of a lapsed lease gets `lease_lost`, even if the task died of the lapse.',
@@ -534,6 +543,7 @@ export const leaseRoutes = {
   failTask: route('POST', '/v1/tasks/:id/fail', {
     permission: ['work'],
     action: 'task.fail',
+    takesIdempotencyKey: false,
     summary: 'Report that one attempt has failed',
     description: paragraphs(
       'Spool never rejects a failure because of the text of its error. It removes control characters other than tabs and line breaks, replaces unpaired surrogates, and truncates long texts.',
@@ -570,6 +580,7 @@ export const leaseRoutes = {
   releaseTask: route('POST', '/v1/tasks/:id/release', {
     permission: ['work'],
     action: 'task.release',
+    takesIdempotencyKey: false,
     summary: 'Give one task back without using up an attempt',
     params: taskParams,
     query: noMembers,
@@ -579,6 +590,7 @@ export const leaseRoutes = {
   pauseLimitKeyOfTask: route('POST', '/v1/tasks/:id/pause-limit-key', {
     permission: ['work'],
     action: 'limit-key.pause',
+    takesIdempotencyKey: false,
     summary: 'Pause the limit key of a task that you are working on',
     description: paragraphs(
       'From the response on, workers get no task of that queue with the `limitKey` of this task. You keep the lease, so release the task afterwards.',

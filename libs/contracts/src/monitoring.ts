@@ -385,7 +385,6 @@ export const monitoringRoutes = {
     ),
     query: noMembers,
     body: newDeploy,
-    takesIdempotencyKey: true,
     location: '/v1/statistics',
     responses: { 201: deploy },
   }),

@@ -35,7 +35,6 @@ export const operationRoutes = {
     ),
     query: listQuery,
     body: operationRequest,
-    takesIdempotencyKey: true,
     responses: { 200: operationPreview, 202: operation },
   }),
   purgeQueue: route('POST', '/v1/queues/:queue/purge', {
@@ -45,7 +44,6 @@ export const operationRoutes = {
     params: queueParams,
     query: noMembers,
     body: pauseRequest,
-    takesIdempotencyKey: true,
     location: '/v1/operations/:id',
     responses: { 202: operation },
   }),

@@ -83,7 +83,6 @@ export const operatorRoutes = {
     ),
     query: noMembers,
     body: newOperator,
-    takesIdempotencyKey: true,
     responses: { 201: createdOperator },
   }),
   getOperator: route('GET', '/v1/operators/:id', {

@@ -85,6 +85,12 @@ export const problem = z.object({
   code: problemCode,
   detail: z.string(),
   requestId: z.string(),
+  mayHaveTakenEffect: z
+    .boolean()
+    .optional()
+    .describe(
+      'Whether the call may have changed something all the same. If the field is missing, it may have.',
+    ),
   outcome: z.enum(['completed', 'retrying', 'dead', 'cancelled']).optional(),
   newId: z.string().optional(),
   taskId: z.string().optional(),

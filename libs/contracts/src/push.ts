@@ -139,6 +139,7 @@ export const pushRoutes = {
   testPush: route('POST', '/v1/queues/:queue/push/test', {
     permission: ['admin'],
     action: 'queue.test-push',
+    takesIdempotencyKey: false,
     summary: 'Send a test request to a queue’s push address',
     description:
       'Posts a made-up task of the type `spool.test`, and waits up to 10 seconds for the response.',

@@ -98,8 +98,8 @@ interface AnyRoute {
   readonly body?: z.ZodType;
   /** The most bytes of a body; small by default. */
   readonly bodyBytes?: number;
-  /** Whether a repetition with the same `Idempotency-Key` returns the first response. */
-  readonly takesIdempotencyKey?: true;
+  /** Whether a repetition with the same `Idempotency-Key` returns the first response. By default, every change does. */
+  readonly takesIdempotencyKey?: boolean;
   /** Whether its resource has a version: as its `ETag`, and for `If-Match` where the route changes it. */
   readonly isVersioned?: true;
   /**
@@ -158,7 +158,8 @@ export function route<const Details extends Omit<ChangingRoute, 'method' | 'path
   details: Details,
 ): Details & Pick<ChangingRoute, 'method' | 'path'>;
 export function route(method: HttpMethod, path: string, details: object): object {
-  return { method, path, ...details };
+  const takesIdempotencyKey = 'action' in details && details.action !== null;
+  return { method, path, takesIdempotencyKey, ...details };
 }
 
 /** A query, or a body, without members. */

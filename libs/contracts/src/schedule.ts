@@ -365,7 +365,6 @@ export const scheduleRoutes = {
     params: scheduleParams,
     query: noMembers,
     body: noMembers.default({}),
-    takesIdempotencyKey: true,
     responses: { 200: scheduleRun },
   }),
   backfillSchedule: route('POST', '/v1/schedules/:name/backfill', {

@@ -88,6 +88,7 @@ export const sessionRoutes = {
   signIn: route('POST', '/v1/session', {
     permission: 'public',
     action: 'session.begin',
+    takesIdempotencyKey: false,
     summary: 'Sign in to the console',
     description: paragraphs(
       'Further attempts get 429 once the failed sign-ins of 15 minutes reach a limit: 5 for one user name from one IP address, 30 for all names from one address, or 100 for one name from all addresses.',
@@ -106,6 +107,7 @@ export const sessionRoutes = {
   signOut: route('DELETE', '/v1/session', {
     permission: 'signed-in',
     action: 'session.end',
+    takesIdempotencyKey: false,
     summary: 'Sign out',
     query: noMembers,
     responses: { 204: null },
@@ -113,6 +115,7 @@ export const sessionRoutes = {
   changePassword: route('POST', '/v1/session/password', {
     permission: 'signed-in',
     action: 'session.change-password',
+    takesIdempotencyKey: false,
     summary: 'Change your password, and end your other sessions',
     query: noMembers,
     body: passwordChange,
@@ -141,6 +144,7 @@ export const sessionRoutes = {
   beginProviderSignIn: route('POST', '/v1/session/provider', {
     permission: 'public',
     action: 'session.begin',
+    takesIdempotencyKey: false,
     summary: 'Start a sign-in at the identity provider',
     description: paragraphs(
       'The person must finish the sign-in within 10 minutes. One IP address can start up to 100 sign-ins in 15 minutes.',
@@ -152,6 +156,7 @@ export const sessionRoutes = {
   finishProviderSignIn: route('POST', '/v1/session/provider/answer', {
     permission: 'public',
     action: 'session.begin',
+    takesIdempotencyKey: false,
     summary: 'Finish a sign-in at the identity provider',
     description: paragraphs(
       'A person’s first sign-in creates an operator. Spool recognises a returning person by the issuer and the subject of the ID token, and never by the name. The name comes from the claim `preferred_username`, or else `email`, or else `name`. If another operator has that name, Spool adds a suffix.',
@@ -165,6 +170,7 @@ export const sessionRoutes = {
   signOutAtProvider: route('POST', '/v1/session/provider/end', {
     permission: 'signed-in',
     action: 'session.end',
+    takesIdempotencyKey: false,
     summary: 'Sign out of Spool and of the identity provider',
     description: paragraphs('While the provider is down, only the Spool session ends.'),
     query: noMembers,

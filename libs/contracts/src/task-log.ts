@@ -40,6 +40,7 @@ export const taskLogRoutes = {
   appendTaskLog: route('POST', '/v1/tasks/:id/logs', {
     permission: ['work'],
     action: 'task.log',
+    takesIdempotencyKey: false,
     summary: 'Add lines to the log of a running task',
     description: paragraphs(
       'The call needs the current lease token, so send your last lines before you complete, fail or release the task.',

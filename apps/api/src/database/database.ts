@@ -86,13 +86,14 @@ export class RetryPolicy {
 }
 
 /** The COMMIT failed, and the database cannot say whether the transaction took effect. */
-class UnknownOutcome extends SpoolError {
+export class UnknownOutcome extends SpoolError {
   override readonly name = 'UnknownOutcome';
 
   constructor(cause: unknown, reason = 'The connection to the database was lost during the commit') {
-    // Keep the wording after the colon, because the Java and Python libraries match on it.
+    // Keep the wording after the colon, because the libraries of 0.13.0 match on it.
     super('unavailable', `${reason}: this may have taken effect. Check before you send it again.`, {
       retryAfterSeconds: 1,
+      mayHaveTakenEffect: true,
       cause,
     });
   }
@@ -141,7 +142,7 @@ const refusedByDatabase = (error: unknown): SpoolError =>
   new SpoolError(
     'internal_error',
     `${adviceOn(error)}. Nothing took effect, and a retry will fail until the cause is fixed.`,
-    { cause: error },
+    { mayHaveTakenEffect: false, cause: error },
   );
 
 const noObserver: DatabaseObserver = {

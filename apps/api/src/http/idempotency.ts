@@ -1,9 +1,10 @@
 import { createHmac, hash } from 'node:crypto';
-import { limits } from '@spool/contracts';
+import { isObject, limits } from '@spool/contracts';
 import type { FastifyRequest } from 'fastify';
+import type { TaskTransaction } from '../core/transaction/task-transactions.js';
 import type { Reads } from '../database/long-reads.js';
 import type { Sql } from '../database/pipelined-session.js';
-import type { Caller } from '../shared/caller.js';
+import type { AuditContext, Caller, Idempotency } from '../shared/caller.js';
 import { readSessionToken } from '../shared/credentials.js';
 import { decrypt, encryptRandomly } from '../shared/encryption.js';
 import { comparableText } from '../shared/exact-json.js';
@@ -18,17 +19,6 @@ export const idempotencyKeyForm = new RegExp(`^[ -~]{1,${limits.idempotencyKeyCh
 const digestDigits = 32;
 const scope = 'idempotency';
 
-/** Identifies a request that has an `Idempotency-Key`. */
-export interface Idempotency {
-  /** A digest of the caller and its key, in hexadecimal. */
-  readonly digest: string;
-  /**
-   * The encryption key for the stored result, which may contain a secret. It is a digest of the credentials and the
-   * whole request.
-   */
-  readonly secret: Buffer;
-}
-
 /**
  * A `JSON.stringify` replacer that normalises how the numbers in payloads are written, so that equal requests get the
  * same digest. In a validated body, each payload is a string of JSON text.
@@ -42,19 +32,26 @@ const withComparableTexts = (name: string, value: unknown): unknown =>
  */
 export const readIdempotency = (
   caller: Caller,
-  { headers, url }: FastifyRequest,
+  { headers, method, url }: FastifyRequest,
   body: unknown,
 ): Idempotency | null => {
   const key = headers['idempotency-key'];
-  if (key === undefined) return null;
+  // A dry run changes nothing, so its key stays free for the change itself.
+  if (key === undefined || (isObject(body) && body['dryRun'] === true)) return null;
   if (typeof key !== 'string' || !idempotencyKeyForm.test(key)) {
     const message = `An Idempotency-Key must have 1 to ${limits.idempotencyKeyCharacters} characters of printable ASCII, such as a UUID.`;
     throw validationFailed([{ path: '/headers/idempotency-key', message }]);
   }
   const credentials = headers.authorization ?? readSessionToken(headers.cookie) ?? '';
   const digest = hash('sha256', `${caller.name}\n${key}`, 'hex').slice(0, digestDigits);
+  const conditions = method === 'POST' ? [] : [method, headers['if-match'], headers['if-none-match']];
   const secret = createHmac('sha256', credentials)
-    .update(JSON.stringify([key, url, body], asksForExactNumbers(headers) ? withComparableTexts : undefined))
+    .update(
+      JSON.stringify(
+        [key, url, body, ...conditions],
+        asksForExactNumbers(headers) ? withComparableTexts : undefined,
+      ),
+    )
     .digest();
   return { digest, secret };
 };
@@ -63,11 +60,11 @@ export const readIdempotency = (
 export const keyReused = (): SpoolError =>
   new SpoolError(
     'idempotency_key_reused',
-    'This Idempotency-Key was already used for a request with a different URL, body or secret: send a new key for a new request.',
+    'This Idempotency-Key was already used for a request with a different method, URL, body, condition or secret: send a new key for a new request.',
   );
 
 interface Repeatable {
-  readonly idempotency: Idempotency | null;
+  readonly audit: AuditContext;
 }
 
 /** Filters out repeats. Keeps all requests without a key, and the first request for each key not in `usedDigests`. */
@@ -76,8 +73,8 @@ export const firstOfEachKey = <Request extends Repeatable>(
   usedDigests: Iterable<string> = [],
 ): Request[] => {
   const used = new Set(usedDigests);
-  return requests.filter(({ idempotency }) => {
-    if (idempotency === null) return true;
+  return requests.filter(({ audit: { idempotency } }) => {
+    if (idempotency === undefined) return true;
     const isFirst = !used.has(idempotency.digest);
     used.add(idempotency.digest);
     return isFirst;
@@ -106,7 +103,7 @@ export class LockedKeys {
   }
 
   /** Stores results so that they can be replayed for repeated requests. Each result must be plain JSON. */
-  store(results: readonly (readonly [Idempotency, object])[]): void {
+  store(results: readonly (readonly [Idempotency, unknown])[]): void {
     const encrypted = new Map(
       results.map(([{ digest, secret }, result]) => [
         digest,
@@ -125,30 +122,46 @@ export class LockedKeys {
   }
 }
 
+/** Returns what a repeat gets instead of a result. That must not hold a task's text, which an erasure would miss. */
+type ForRepeat<Result> = (result: Result) => Result;
+
 /**
  * Runs `work` once per `Idempotency-Key`. A repeated request gets the stored result, which must be plain JSON. Throws
  * `idempotency_key_reused` if the key was used with a different request.
  */
-export const runOnce = async <Result extends object>(
+const runOnce = async <Result>(
   sql: Sql,
-  idempotency: Idempotency | null,
+  audit: AuditContext,
   work: () => Promise<Result>,
+  forRepeat: ForRepeat<Result> = (result) => result,
 ): Promise<Result> => {
-  if (idempotency === null) return await work();
+  const { idempotency } = audit;
+  if (idempotency === undefined) return await work();
   const keys = await LockedKeys.lock(sql, [idempotency]);
-  if (keys.firstOf([{ idempotency }]).length > 0) {
+  if (keys.firstOf([{ audit }]).length > 0) {
     const result = await work();
-    keys.store([[idempotency, result]]);
+    keys.store([[idempotency, forRepeat(result) ?? null]]);
     return result;
   }
   const text = keys.resultOf(idempotency);
   if (text === null) throw keyReused();
-  return JSON.parse(text) as Result;
+  return (JSON.parse(text) ?? undefined) as Result;
 };
 
-/** Runs {@link runOnce} in a new transaction. */
-export const writeOnce = <Result extends object>(
+/** Runs a change in a new transaction, once per `Idempotency-Key`. */
+export const writeOnce = <Result>(
   database: Pick<Reads, 'write'>,
-  idempotency: Idempotency | null,
+  audit: AuditContext,
   work: (sql: Sql) => Promise<Result>,
-): Promise<Result> => database.write((sql) => runOnce(sql, idempotency, () => work(sql)));
+  forRepeat?: ForRepeat<Result>,
+): Promise<Result> => database.write((sql) => runOnce(sql, audit, () => work(sql), forRepeat));
+
+/** Makes the work of a transaction on tasks run once per `Idempotency-Key`. */
+export const once =
+  <Result>(
+    audit: AuditContext,
+    work: (transaction: TaskTransaction) => Promise<Result>,
+    forRepeat?: ForRepeat<Result>,
+  ) =>
+  (transaction: TaskTransaction): Promise<Result> =>
+    runOnce(transaction.sql, audit, () => work(transaction), forRepeat);

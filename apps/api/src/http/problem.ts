@@ -85,6 +85,7 @@ export const problemOf = (error: SpoolError, requestId: string): Problem => ({
   code: error.code,
   detail: error.message,
   requestId,
+  mayHaveTakenEffect: error.extras.mayHaveTakenEffect ?? error.code === 'internal_error',
   ...(error.extras.errors === undefined ? {} : { errors: [...error.extras.errors] }),
   ...error.extras.facts,
 });

@@ -9,7 +9,7 @@ import type { LongReads, Reads } from '../database/long-reads.js';
 import { type AuditContext, auditContextOf, type Caller } from '../shared/caller.js';
 import { payloadTooLarge, type RequestIssue, SpoolError, validationFailed } from '../shared/spool-error.js';
 import { openResponseOf } from './admission.js';
-import { type Idempotency, readIdempotency } from './idempotency.js';
+import { readIdempotency } from './idempotency.js';
 import { readingCallOf } from './reading-call.js';
 
 declare module 'fastify' {
@@ -99,13 +99,11 @@ export interface Call<Called extends Route> {
   readonly body: PartOf<Called, 'body'>;
   /** The authenticated caller. Reading this in a public route throws `unauthenticated`. */
   readonly caller: Caller;
-  /** The audit context of a call that changes something. Throws `unauthenticated` in a public route. */
-  readonly audit: Called extends ChangingRoute ? AuditContext : never;
   /**
-   * The request's `Idempotency-Key`. Null if the header is absent, or if the route does not support it. Reading this
-   * throws `validation_failed` if the key is malformed.
+   * The audit context of a call that changes something. Reading this throws `unauthenticated` in a public route, and
+   * `validation_failed` for a malformed `Idempotency-Key`.
    */
-  readonly idempotency: Idempotency | null;
+  readonly audit: Called extends ChangingRoute ? AuditContext : never;
   /** Fires when the client disconnects, or closes its sending side, before the response is written. */
   readonly disconnected: AbortSignal;
   /** Database access for lists, searches and other reads that can take a long time. */
@@ -156,12 +154,10 @@ class ParsedCall implements Record<keyof Call<Route>, unknown> {
   get audit(): AuditContext {
     const { route, request } = this;
     if (!changesSomething(route)) throw new Error(`${route.path} changes nothing.`);
-    return auditContextOf(route, this.caller, request);
-  }
-
-  get idempotency(): Idempotency | null {
-    if (this.route.takesIdempotencyKey !== true) return null;
-    return readIdempotency(this.caller, this.request, this.body);
+    const audit = auditContextOf(route, this.caller, request);
+    const idempotency =
+      route.takesIdempotencyKey === true && readIdempotency(audit.caller, request, this.body);
+    return idempotency ? { ...audit, idempotency } : audit;
   }
 
   get disconnected(): AbortSignal {

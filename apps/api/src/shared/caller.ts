@@ -74,6 +74,17 @@ const seesNames = (caller: Caller): boolean =>
 export const shownActorName = ({ type, name }: AuditActor, caller: Caller): string =>
   type === 'system' || seesNames(caller) ? name : hiddenValue;
 
+/** Identifies a request that has an `Idempotency-Key`. */
+export interface Idempotency {
+  /** A digest of the caller and its key, in hexadecimal. */
+  readonly digest: string;
+  /**
+   * The encryption key for the stored result, which may contain a secret. It is a digest of the credentials and the
+   * whole request.
+   */
+  readonly secret: Buffer;
+}
+
 /** A call that changes something, as the audit log records it: the action, its caller and its request. */
 export interface AuditContext {
   readonly action: AuditAction;
@@ -82,6 +93,8 @@ export interface AuditContext {
   readonly address: string | null;
   /** Whether the call goes into the audit log. Routine calls from producers and workers do not. */
   readonly isAudited: boolean;
+  /** The request's `Idempotency-Key`, if it has one and its route takes one. */
+  readonly idempotency?: Idempotency;
 }
 
 /** The audit log records every change by an operator, and every call that needs `operate` or `admin`. */

@@ -10,6 +10,8 @@ export interface RequestIssue {
 export interface SpoolErrorExtras {
   readonly errors?: readonly RequestIssue[];
   readonly retryAfterSeconds?: number;
+  /** By default, only an `internal_error` may have taken effect. */
+  readonly mayHaveTakenEffect?: boolean;
   /** The methods to list in the `Allow` header of a 405 response. */
   readonly allowedMethods?: readonly string[];
   /** Extra fields for the problem document, which say what has already happened to the task. */

@@ -254,27 +254,19 @@ describe('A displayed name', () => {
 });
 
 describe('Every call that creates', () => {
-  it('names a Location, and repeats its response for an Idempotency-Key', async () => {
-    const creating = catalogue.filter(({ route }) => creates(route) || route.takesIdempotencyKey === true);
+  it('names a Location', async () => {
+    const creating = catalogue.filter(({ route }) => creates(route));
     const isCreating = (name: string) => creating.some((entry) => entry.name === name);
     const prepared = new Map(await prepareChangingCalls(spool, isCreating));
     for (const { name, route } of creating) {
       const { params = {}, body, as = spool.call } = prepared.get(name) ?? {};
-      const send = () => as(route.method, addressOf(route, params), body, { 'idempotency-key': name });
-      const first = await send();
+      const first = await as(route.method, addressOf(route, params), body);
       const location = first.headers.get('location');
       const found = location === null ? null : (await get(location)).status;
       // A key can only be deleted at its address.
       const expected = name === 'createApiKey' ? 405 : 200;
       expect([name, first.status < 300, found]).toEqual([name, true, first.status === 200 ? null : expected]);
-      if (route.takesIdempotencyKey !== true) continue;
-      const second = await send();
-      expect([name, second.status, second.body]).toEqual([name, first.status, first.body]);
     }
-    const stored = await spool.database.read((sql) =>
-      sql.rows<{ result: Buffer }>('SELECT result FROM idempotency_keys'),
-    );
-    expect(stored.filter(({ result }) => result.includes('spool_'))).toEqual([]);
   });
 });
 

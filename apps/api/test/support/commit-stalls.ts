@@ -68,11 +68,11 @@ export const expectStallToBeReported = async (spool: TestSpool, stall: Stall): P
       expect(status).toBe(200);
     await until('the stall is noticed', () => spool.database.stalledSinceMs !== null);
     for (const { status } of await Promise.all([...open, ...further])) expect(status).toBe(503);
-    hasTakenNoEffect = !String((await open[0]).body.detail).includes('may have taken effect');
+    hasTakenNoEffect = (await open[0]).body.mayHaveTakenEffect === false;
 
     const refused = await enqueue('refused');
     expect(refused).toMatchObject(saysStall);
-    expect(refused.body.detail).not.toContain('may have taken effect');
+    expect(refused.body.mayHaveTakenEffect).toBe(false);
     const credentials = { username: 'admin', password: adminPassword };
     expect(await spool.callAnonymously('POST', '/v1/session', credentials)).toMatchObject(saysStall);
     for (const path of readsOf(queue, held.id))

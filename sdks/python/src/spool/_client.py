@@ -211,8 +211,8 @@ class Client(BaseClient):
         a PATCH or a conditional PUT that may have taken effect is repeated only if it has the
         header `Idempotency-Key`.
 
-        Pass an `Idempotency-Key` only to routes that accept it. Encode each value in the path with
-        `urllib.parse.quote(value, safe="")`.
+        The routes of workers, sessions and tests ignore that header. Encode each value in the path
+        with `urllib.parse.quote(value, safe="")`.
         """
         return run_blocking(
             _calls.request(

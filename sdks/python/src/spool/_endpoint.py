@@ -124,9 +124,7 @@ def may_have_taken_effect(failure: SpoolError) -> bool:
 
 
 def was_turned_away(failure: SpoolError) -> bool:
-    return failure.status == 429 or (
-        failure.code == "unavailable" and "may have taken effect" not in str(failure)
-    )
+    return failure.status == 429 or failure._has_no_effect
 
 
 def pause_after(failures: int, last: SpoolError) -> float:
@@ -172,12 +170,14 @@ def _problem(url: str, status: int, body: Fields) -> SpoolError:
         if f"{path} {text}".strip() not in detail:
             message += f" {path}: {text}"
     request = f", request {body.get('requestId', str)}" if "requestId" in body else ""
-    return SpoolError(
+    failure = SpoolError(
         code,
         f"{message} ({code} from {url}{request})",
         status=status,
         task_id=body.find("taskId", str),
     )
+    failure._has_no_effect = body.find("mayHaveTakenEffect", bool) is False
+    return failure
 
 
 def _reason(error: Exception) -> str:

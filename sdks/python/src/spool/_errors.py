@@ -35,6 +35,7 @@ class SpoolError(Exception):
         self.status = status
         self.task_id = task_id
         self.retry_after: float | None = None
+        self._has_no_effect = False
 
     def __str__(self) -> str:
         return str(self.args[-1])

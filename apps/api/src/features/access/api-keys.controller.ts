@@ -13,13 +13,13 @@ export class ApiKeysController {
   }
 
   @Serves(routes.createApiKey)
-  create({ body, audit, idempotency }: Call<typeof routes.createApiKey>) {
-    return this.apiKeys.create(body, audit, idempotency);
+  create({ body, audit }: Call<typeof routes.createApiKey>) {
+    return this.apiKeys.create(body, audit);
   }
 
   @Serves(routes.rotateApiKey)
-  rotate({ params, body, audit, idempotency }: Call<typeof routes.rotateApiKey>) {
-    return this.apiKeys.rotate(params.id, body.overlapMs, audit, idempotency);
+  rotate({ params, body, audit }: Call<typeof routes.rotateApiKey>) {
+    return this.apiKeys.rotate(params.id, body.overlapMs, audit);
   }
 
   @Serves(routes.deleteApiKey)

@@ -3,7 +3,7 @@ import type { ApiKey, CreatedApiKey, NewApiKey, Page } from '@spool/contracts';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { ApiKeyAccess } from '../../http/api-key-access.js';
-import { type Idempotency, writeOnce } from '../../http/idempotency.js';
+import { writeOnce } from '../../http/idempotency.js';
 import { type AuditContext, type Caller, requireEveryQueue } from '../../shared/caller.js';
 import { generateApiKey, hashSecret, writeApiKey } from '../../shared/credentials.js';
 import { Cursors, textValue, timeValue } from '../../shared/cursor.js';
@@ -41,14 +41,10 @@ export class ApiKeysService {
   }
 
   /** Creates a key. Only this response contains its secret. */
-  async create(
-    request: NewApiKey,
-    audit: AuditContext,
-    idempotency: Idempotency | null,
-  ): Promise<CreatedApiKey> {
+  async create(request: NewApiKey, audit: AuditContext): Promise<CreatedApiKey> {
     requireEveryQueue(audit.caller);
     const { id, secret } = generateApiKey();
-    return await writeOnce(this.database, idempotency, async (sql) => {
+    return await writeOnce(this.database, audit, async (sql) => {
       await insertApiKey(sql, {
         id,
         name: request.name,
@@ -68,15 +64,10 @@ export class ApiKeysService {
    * Gives a key a new secret. The previous secret stays valid for `overlapMs`. Throws `not_found` for an unknown key,
    * and `conflict` if the key already has two secrets and `overlapMs` is not 0.
    */
-  async rotate(
-    id: string,
-    overlapMs: number,
-    audit: AuditContext,
-    idempotency: Idempotency | null,
-  ): Promise<CreatedApiKey> {
+  async rotate(id: string, overlapMs: number, audit: AuditContext): Promise<CreatedApiKey> {
     requireEveryQueue(audit.caller);
     const { secret } = generateApiKey();
-    const response = await writeOnce(this.database, idempotency, async (sql) => {
+    const response = await writeOnce(this.database, audit, async (sql) => {
       const { previousEndsAtMs } = await lockKey(sql, id);
       if (previousEndsAtMs !== null && overlapMs !== 0)
         throw new SpoolError(
@@ -102,7 +93,7 @@ export class ApiKeysService {
     if (audit.caller.name === `key:${id}`) {
       throw new SpoolError('conflict', 'A key cannot revoke itself: use another one, or sign in.');
     }
-    await this.database.write(async (sql) => {
+    await writeOnce(this.database, audit, async (sql) => {
       const before = await lockKey(sql, id);
       await deleteApiKey(sql, id);
       recordAudit(sql, audit, { target: { type: 'api-key', id }, before: toAuditState(before) });

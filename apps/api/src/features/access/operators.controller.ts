@@ -13,8 +13,8 @@ export class OperatorsController {
   }
 
   @Serves(routes.createOperator)
-  create({ body, audit, idempotency }: Call<typeof routes.createOperator>) {
-    return this.operators.create(body, audit, idempotency);
+  create({ body, audit }: Call<typeof routes.createOperator>) {
+    return this.operators.create(body, audit);
   }
 
   @Serves(routes.getOperator)

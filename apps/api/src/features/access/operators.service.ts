@@ -3,7 +3,7 @@ import type { CreatedOperator, NewOperator, Operator, OperatorPatch, Page } from
 import { errorKindOf } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { type Idempotency, writeOnce } from '../../http/idempotency.js';
+import { writeOnce } from '../../http/idempotency.js';
 import { type AuditContext, type Caller, requireEveryQueue } from '../../shared/caller.js';
 import { generatePassword, weaknessOf } from '../../shared/credentials.js';
 import { hashPassword } from '../../shared/password-hash.js';
@@ -59,17 +59,13 @@ export class OperatorsService {
    * Creates an operator. A generated password appears only in this response. Throws `conflict` if the username is
    * taken, and `validation_failed` for a weak password.
    */
-  async create(
-    request: NewOperator,
-    audit: AuditContext,
-    idempotency: Idempotency | null,
-  ): Promise<CreatedOperator> {
+  async create(request: NewOperator, audit: AuditContext): Promise<CreatedOperator> {
     requireEveryQueue(audit.caller);
     if (request.password !== undefined) await requireStrong(request.password, request.username);
     const password = request.password ?? generatePassword();
     const passwordHash = await hashPassword(password);
     const { username, role, queues: queuePatterns } = request;
-    return await writeOnce(this.database, idempotency, async (sql) => {
+    return await writeOnce(this.database, audit, async (sql) => {
       const id = await insertUnique(sql, { username, role, queuePatterns, passwordHash });
       const created = await findById(sql, id);
       recordAudit(sql, audit, { target: { type: 'operator', id }, after: toAuditState(created) });
@@ -84,7 +80,7 @@ export class OperatorsService {
   async update(id: string, patch: OperatorPatch, audit: AuditContext): Promise<Operator> {
     requireEveryQueue(audit.caller);
     const passwordHash = patch.password === undefined ? null : await this.hashChosen(patch.password, id);
-    const operator = await this.database.write(async (sql) => {
+    const operator = await writeOnce(this.database, audit, async (sql) => {
       const all = await lockOperators(sql);
       const before = findIn(all, id);
       const after = {
@@ -121,7 +117,7 @@ export class OperatorsService {
   /** Deletes an operator and ends its sessions. Throws `not_found`, or `conflict` for the last administrator. */
   async delete(id: string, audit: AuditContext): Promise<void> {
     requireEveryQueue(audit.caller);
-    await this.database.write(async (sql) => {
+    await writeOnce(this.database, audit, async (sql) => {
       const all = await lockOperators(sql);
       const before = findIn(all, id);
       requireAdministrator(all, id, null);

@@ -3,6 +3,7 @@ import { Injectable } from '@nestjs/common';
 import type { Credentials, OwnSession, Page, PasswordChange, Session } from '@spool/contracts';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { writeOnce } from '../../http/idempotency.js';
 import {
   type AuditContext,
   operatorCaller,
@@ -156,7 +157,7 @@ export class SessionsService {
 
   /** Ends one of the caller's own sessions, on every replica. Throws `not_found`. */
   async endOne(id: string, audit: AuditContext): Promise<void> {
-    await this.database.write(async (sql) => {
+    await writeOnce(this.database, audit, async (sql) => {
       const isOwn = await deleteSessionById(sql, audit.caller.actor.name, id);
       if (!isOwn) throw new SpoolError('not_found', `You have no session ${id}.`);
       recordAudit(sql, audit, { target: { type: 'session', id } });

@@ -9,6 +9,7 @@ import {
   limits,
 } from '@spool/contracts';
 import { type Config, CONFIG, serviceUrl } from '../../config/config.js';
+import { writeOnce } from '../../http/idempotency.js';
 import { toSecretResponse } from '../../http/secret-presenter.js';
 import { newSigningSecret, rotated } from '../../outbound/signature.js';
 import { Database } from '../../database/database.js';
@@ -116,7 +117,7 @@ export class AlertChannelsService {
     // This check looks up the host in DNS, so it runs before the transaction.
     const refusal = newUrl === undefined ? null : await this.sender.refusalOf(newUrl);
     if (refusal !== null) throw validationFailed([{ path: '/url', message: refusal }]);
-    return await this.database.write(async (sql) => {
+    return await writeOnce(this.database, audit, async (sql) => {
       await lockAlertLimits(sql);
       const stored = await lockChannel(sql, name);
       if (newUrl === undefined) storeSettings(sql, withKeptUrl(stored, given), settings);
@@ -156,7 +157,7 @@ export class AlertChannelsService {
   /** Throws `not_found` if the channel does not exist. */
   async delete(name: string, audit: AuditContext): Promise<void> {
     requireEveryQueue(audit.caller);
-    await this.database.write(async (sql) => {
+    await writeOnce(this.database, audit, async (sql) => {
       const { settings } = existing(name, await lockChannel(sql, name));
       deleteChannel(sql, name);
       recordAudit(sql, audit, { target: targetOf(name), before: settings });
@@ -181,7 +182,7 @@ export class AlertChannelsService {
   async rotateSecret(name: string, audit: AuditContext): Promise<AlertChannelSecret> {
     requireEveryQueue(audit.caller);
     const { keyring } = this;
-    return await this.database.write(async (sql) => {
+    return await writeOnce(this.database, audit, async (sql) => {
       await lockAlertLimits(sql);
       const channel = webhook(existing(name, await lockChannel(sql, name)));
       urlOf(keyring, channel);

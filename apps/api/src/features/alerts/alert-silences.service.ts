@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { type AlertSilence, limits, type NewAlertSilence } from '@spool/contracts';
 import { Database } from '../../database/database.js';
+import { writeOnce } from '../../http/idempotency.js';
 import { type AuditContext, type Caller, requireEveryQueue } from '../../shared/caller.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
@@ -40,7 +41,7 @@ export class AlertSilencesService {
     requireEveryQueue(audit.caller);
     const { queue, kind = null, durationMs } = given;
     const reason = given.reason?.toWellFormed() ?? null;
-    return await this.database.write(async (sql) => {
+    return await writeOnce(this.database, audit, async (sql) => {
       await lockAlertLimits(sql);
       if ((await listSilences(sql)).length >= limits.alertSilences)
         throw new SpoolError(
@@ -62,7 +63,7 @@ export class AlertSilencesService {
   /** Ends a silence. Throws `not_found` if the silence does not exist or has already ended. */
   async delete(id: string, audit: AuditContext): Promise<void> {
     requireEveryQueue(audit.caller);
-    await this.database.write(async (sql) => {
+    await writeOnce(this.database, audit, async (sql) => {
       await lockAlertLimits(sql);
       const silence = (await listSilences(sql)).find((one) => one.id === id);
       if (silence === undefined)

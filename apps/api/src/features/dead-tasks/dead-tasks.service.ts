@@ -17,6 +17,7 @@ import { type TaskTransaction, TaskTransactions } from '../../core/transaction/t
 import { ScanPacer } from '../../core/scan-pacer.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { once } from '../../http/idempotency.js';
 import { type PayloadComparison, Redaction } from '../../http/redaction.js';
 import { toDeadTaskResponse } from '../../http/task-presenter.js';
 import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
@@ -80,15 +81,17 @@ export class DeadTasksService {
    * that restart.
    */
   restart(request: RestartRequest, audit: AuditContext): Promise<(RestartResult | ItemRefusal)[]> {
-    return this.transactions.run({ kind: 'restart' }, (transaction) =>
-      this.restartIn(transaction, request, audit),
+    return this.transactions.run(
+      { kind: 'restart' },
+      once(audit, (transaction) => this.restartIn(transaction, request, audit)),
     );
   }
 
   /** Permanently deletes the given tasks if they are dead. Returns a result for each id. */
   delete(request: DeleteDeadRequest, audit: AuditContext): Promise<(DeleteResult | ItemRefusal)[]> {
-    return this.transactions.run({ kind: 'delete_dead' }, (transaction) =>
-      deleteIn(transaction, request, audit),
+    return this.transactions.run(
+      { kind: 'delete_dead' },
+      once(audit, (transaction) => deleteIn(transaction, request, audit)),
     );
   }
 

@@ -12,6 +12,7 @@ import { ErrorGroupFolding } from '../../core/error-groups.js';
 import { Database } from '../../database/database.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { writeOnce } from '../../http/idempotency.js';
 import { type AuditContext, type Caller, coversQueue, mayRead } from '../../shared/caller.js';
 import { hiddenError } from '../../shared/listed-cause.js';
 import { Cursors, hexValue, numberValue, timeValue } from '../../shared/cursor.js';
@@ -87,24 +88,31 @@ export class ErrorGroupsService {
     audit: AuditContext,
   ): Promise<DeadTaskGroup> {
     await this.folding.catchUp();
-    return await this.database.write(async (sql) => {
-      const before = await readErrorGroup(sql, group);
-      if (before === null || !coversQueue(audit.caller, before.queue)) throw groupNotFound(group);
-      await storeGroupStatus(sql, group, { isResolved: status === 'resolved', note });
-      await markChanged(sql, 'dead-tasks', [before.queueId]);
-      const after = (await readErrorGroup(sql, group)) ?? before;
-      recordAudit(sql, audit, {
-        target: { type: 'dead-task-group', id: group },
-        queue: before.queue,
-        before: { status: statusOf(before), note: before.note },
-        after: { status: statusOf(after), note: after.note },
-      });
-      const [response] = await toGroupResponses(sql, [after]);
-      if (response === undefined) throw groupNotFound(group);
-      return mayRead(audit.caller) ? response : { ...response, ...hiddenError };
-    });
+    return await writeOnce(
+      this.database,
+      audit,
+      async (sql) => {
+        const before = await readErrorGroup(sql, group);
+        if (before === null || !coversQueue(audit.caller, before.queue)) throw groupNotFound(group);
+        await storeGroupStatus(sql, group, { isResolved: status === 'resolved', note });
+        await markChanged(sql, 'dead-tasks', [before.queueId]);
+        const after = (await readErrorGroup(sql, group)) ?? before;
+        recordAudit(sql, audit, {
+          target: { type: 'dead-task-group', id: group },
+          queue: before.queue,
+          before: { status: statusOf(before), note: before.note },
+          after: { status: statusOf(after), note: after.note },
+        });
+        const [response] = await toGroupResponses(sql, [after]);
+        if (response === undefined) throw groupNotFound(group);
+        return mayRead(audit.caller) ? response : withoutError(response);
+      },
+      withoutError,
+    );
   }
 }
+
+const withoutError = (group: DeadTaskGroup): DeadTaskGroup => ({ ...group, ...hiddenError });
 
 const groupNotFound = (group: string): SpoolError =>
   new SpoolError('not_found', `There is no group "${group}" of dead tasks.`);

@@ -13,6 +13,7 @@ import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { once, writeOnce } from '../../http/idempotency.js';
 import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
 import { Cursors, idValue } from '../../shared/cursor.js';
@@ -92,33 +93,36 @@ export class JoinsService {
    * Throws `join_not_found`, or `conflict` if the join has live tasks.
    */
   close(id: string, audit: AuditContext): Promise<Join> {
-    return this.transactions.run({ kind: 'join' }, async (transaction) => {
-      const { sql } = transaction;
-      const seen = (await readJoins(sql, [id])).get(id);
-      if (seen === undefined) throw joinNotFound(id);
-      const { join, totals = noJoinTotals, finalQueue } = await lockForClosing(transaction, seen);
-      const shown = await findVisible(sql, id, join ?? undefined, audit.caller);
-      if (join?.state !== 'open') return shown;
-      if (totals.live > 0)
-        throw new SpoolError(
-          'conflict',
-          `Join ${id} still has ${counted(totals.live, 'live task')}. Wait until all have ended, or cancel them.`,
-        );
-      const taskId = await closeJoin(transaction, join, totals, finalQueue);
-      const { queue, name, counts } = shown;
-      recordAudit(sql, audit, {
-        target: { type: 'join', id },
-        queue,
-        before: { name, counts },
-        after: { taskId },
-      });
-      return await findVisible(sql, id, (await readJoins(sql, [id])).get(id), audit.caller);
-    });
+    return this.transactions.run(
+      { kind: 'join' },
+      once(audit, async (transaction) => {
+        const { sql } = transaction;
+        const seen = (await readJoins(sql, [id])).get(id);
+        if (seen === undefined) throw joinNotFound(id);
+        const { join, totals = noJoinTotals, finalQueue } = await lockForClosing(transaction, seen);
+        const shown = await findVisible(sql, id, join ?? undefined, audit.caller);
+        if (join?.state !== 'open') return shown;
+        if (totals.live > 0)
+          throw new SpoolError(
+            'conflict',
+            `Join ${id} still has ${counted(totals.live, 'live task')}. Wait until all have ended, or cancel them.`,
+          );
+        const taskId = await closeJoin(transaction, join, totals, finalQueue);
+        const { queue, name, counts } = shown;
+        recordAudit(sql, audit, {
+          target: { type: 'join', id },
+          queue,
+          before: { name, counts },
+          after: { taskId },
+        });
+        return await findVisible(sql, id, (await readJoins(sql, [id])).get(id), audit.caller);
+      }),
+    );
   }
 
   /** Deletes an open join. Throws `join_not_found`, or `conflict` if the join is already closed. */
   async delete(id: string, audit: AuditContext): Promise<void> {
-    await this.database.write(async (sql) => {
+    await writeOnce(this.database, audit, async (sql) => {
       const { state, queue, name, counts } = await findVisible(
         sql,
         id,

@@ -64,9 +64,8 @@ export class LeasesController {
   @Serves(routes.takeBackTask)
   async takeBackTask({ params, body, audit }: Call<typeof routes.takeBackTask>) {
     const { leaseStartedAt, ...options } = body;
-    return onlyResult(
-      await this.takeBacks.takeBack({ items: [{ ...params, leaseStartedAt }], ...options }, audit),
-    );
+    const batch = { items: [{ ...params, leaseStartedAt }], ...options };
+    return onlyResult(await this.takeBacks.takeBack(batch, audit, onlyResult));
   }
 
   @Serves(routes.keepaliveTask)

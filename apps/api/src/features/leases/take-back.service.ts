@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { ItemRefusal, TakeBackBatch, TakeBackResult } from '@spool/contracts';
 import { takeBack } from '../../core/change/take-back.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { once } from '../../http/idempotency.js';
 import type { AuditContext } from '../../shared/caller.js';
 
 type Results = readonly (TakeBackResult | ItemRefusal)[];
@@ -18,14 +19,25 @@ class Previewed extends Error {
 export class TakeBackService {
   constructor(private readonly transactions: TaskTransactions) {}
 
-  /** Ends the leases of tasks, and returns a result for each item. With `dryRun`, nothing changes. */
-  async takeBack({ dryRun, ...request }: TakeBackBatch, audit: AuditContext): Promise<Results> {
+  /**
+   * Ends the leases of tasks, and returns a result for each item. With `dryRun`, nothing changes. `check` can refuse the
+   * whole call before the commit, which leaves its idempotency key free.
+   */
+  async takeBack(
+    { dryRun, ...request }: TakeBackBatch,
+    audit: AuditContext,
+    check?: (results: Results) => unknown,
+  ): Promise<Results> {
     try {
-      return await this.transactions.run({ kind: 'settle' }, async (transaction) => {
-        const results = await takeBack(transaction, request, audit);
-        if (dryRun) throw new Previewed(results);
-        return results;
-      });
+      return await this.transactions.run(
+        { kind: 'settle' },
+        once(audit, async (transaction) => {
+          const results = await takeBack(transaction, request, audit);
+          check?.(results);
+          if (dryRun) throw new Previewed(results);
+          return results;
+        }),
+      );
     } catch (error) {
       if (error instanceof Previewed) return error.results;
       throw error;

@@ -13,8 +13,8 @@ export class StatisticsController {
   }
 
   @Serves(routes.createDeploy)
-  noteDeploy({ body, audit, idempotency }: Call<typeof routes.createDeploy>) {
-    return this.statistics.noteDeploy(body, audit, idempotency);
+  noteDeploy({ body, audit }: Call<typeof routes.createDeploy>) {
+    return this.statistics.noteDeploy(body, audit);
   }
 
   @Serves(routes.listQueueActivity)

@@ -15,7 +15,7 @@ import { QueueStatsRecorder } from '../../core/statistics/stats-recorder.js';
 import { Database } from '../../database/database.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { type Idempotency, writeOnce } from '../../http/idempotency.js';
+import { writeOnce } from '../../http/idempotency.js';
 import { type AuditContext, type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { Cursors, queueNameValue } from '../../shared/cursor.js';
 import { DurationSketch } from '../../shared/duration-sketch.js';
@@ -69,17 +69,13 @@ export class StatisticsService {
    * Records a deploy at the current time. Throws `queue_not_found` for an unknown queue. Throws `forbidden` if no queue
    * is given and the caller lacks access to some queues.
    */
-  async noteDeploy(
-    { note, queue }: NewDeploy,
-    audit: AuditContext,
-    idempotency: Idempotency | null,
-  ): Promise<Deploy> {
+  async noteDeploy({ note, queue }: NewDeploy, audit: AuditContext): Promise<Deploy> {
     if (queue === undefined && !coversEveryQueue(audit.caller))
       throw new SpoolError(
         'forbidden',
         'You do not have access to every queue: send the "queue" of the deploy.',
       );
-    return await writeOnce(this.database, idempotency, async (sql) => {
+    return await writeOnce(this.database, audit, async (sql) => {
       const queueId = (await visibleQueueIds(sql, audit.caller, queue))?.[0] ?? null;
       const atMs = await readClock(sql);
       const id = await insertDeploy(sql, { atMs, queueId, note });

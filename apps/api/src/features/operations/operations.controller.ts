@@ -13,21 +13,16 @@ export class OperationsController {
 
   @Serves(routes.createOperation)
   async create(call: Call<typeof routes.createOperation>) {
-    const { body, query, caller, audit, idempotency, reads } = call;
+    const { body, query, caller, audit, reads } = call;
     if (body.dryRun) return this.previews.preview(body, query, caller, reads);
-    const operation = await this.operations.create(body, audit, idempotency, reads);
+    const operation = await this.operations.create(body, audit, reads);
     call.setStatus(202);
     return operation;
   }
 
   @Serves(routes.purgeQueue)
-  purge({ params, body, audit, idempotency, reads }: Call<typeof routes.purgeQueue>) {
-    return this.operations.create(
-      { action: 'purge', filter: params, dryRun: false, ...body },
-      audit,
-      idempotency,
-      reads,
-    );
+  purge({ params, body, audit, reads }: Call<typeof routes.purgeQueue>) {
+    return this.operations.create({ action: 'purge', filter: params, dryRun: false, ...body }, audit, reads);
   }
 
   @Serves(routes.listOperations)

@@ -21,7 +21,7 @@ import { Notifier } from '../../core/transaction/notifier.js';
 import { Database } from '../../database/database.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { type Idempotency, writeOnce } from '../../http/idempotency.js';
+import { writeOnce } from '../../http/idempotency.js';
 import { Redaction } from '../../http/redaction.js';
 import {
   type AuditContext,
@@ -96,15 +96,10 @@ export class OperationsService {
    * Creates an operation on whatever matches the filter now. The selection never changes afterwards (R25). Throws the
    * errors of {@link selectionOf}, and `conflict` if more than `maxCount` tasks or threads match.
    */
-  async create(
-    request: OperationRequest,
-    audit: AuditContext,
-    idempotency: Idempotency | null,
-    reads: Reads,
-  ): Promise<Operation> {
+  async create(request: OperationRequest, audit: AuditContext, reads: Reads): Promise<Operation> {
     this.redaction.checkSearch(request.filter.q, '/filter/q');
     const searched = await withSearchedIds(reads, request, audit.caller);
-    const operation = await writeOnce(reads, idempotency, (sql) => createIn(sql, searched, audit));
+    const operation = await writeOnce(reads, audit, (sql) => createIn(sql, searched, audit));
     this.notifier.notifyOperation();
     return operation;
   }
@@ -182,14 +177,14 @@ export class OperationsService {
    * in effect on every replica by the time it returns. Throws `operation_not_found`, `conflict`.
    */
   async command(id: string, command: OperationCommand, audit: AuditContext): Promise<Operation> {
-    const operation = await this.database.write((sql) => commandIn(sql, { id, command, audit }));
+    const operation = await writeOnce(this.database, audit, (sql) => commandIn(sql, { id, command, audit }));
     this.notifier.notifyOperation();
     return operation;
   }
 
   /** Resumes one error group of an operation, and the operation itself. Throws `operation_not_found`, `conflict`. */
   async resumeGroup(id: string, group: GroupCommand, audit: AuditContext): Promise<Operation> {
-    const operation = await this.database.write((sql) =>
+    const operation = await writeOnce(this.database, audit, (sql) =>
       commandIn(sql, { id, command: 'resume', group, audit }),
     );
     this.notifier.notifyOperation();

@@ -7,6 +7,7 @@ import {
   type PushSecret,
   type PushTest,
 } from '@spool/contracts';
+import { writeOnce } from '../../http/idempotency.js';
 import { AddressGuard } from '../../outbound/address-guard.js';
 import { toSecretResponse } from '../../http/secret-presenter.js';
 import { newSigningSecret, rotated } from '../../outbound/signature.js';
@@ -89,7 +90,7 @@ export class PushService {
    * dequeue, and then signs with both the old and the new secret.
    */
   async rotateSecret(name: string, audit: AuditContext): Promise<PushSecret> {
-    const response = await this.database.write(async (sql) => {
+    const response = await writeOnce(this.database, audit, async (sql) => {
       const { queue, target } = await targetOf(sql, this.keyring, name, await lockQueue(sql, name));
       const secrets = rotated(target, newSigningSecret(), target.nowMs);
       storePushTarget(sql, this.keyring, queue.id, { ...target, ...secrets });

@@ -13,6 +13,7 @@ import { toTermsResponse } from '../../core/limit-causes.js';
 import { Notifier } from '../../core/transaction/notifier.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { writeOnce } from '../../http/idempotency.js';
 import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
 import { Cursors, numberValue } from '../../shared/cursor.js';
 import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
@@ -125,8 +126,12 @@ export class OverridesService {
     { limitKey, reason, maxOverrides = limits.overrides }: ChangeRequest,
     audit: AuditContext,
     decide: Decide,
-  ): Promise<{ readonly before: StoredOverride; readonly after: StoredOverride }> {
-    const changed = await this.database.write(async (sql) => {
+  ): Promise<{
+    readonly before: StoredOverride;
+    readonly after: StoredOverride;
+    readonly response: KeyOverride;
+  }> {
+    const changed = await writeOnce(this.database, audit, async (sql) => {
       const queue = await lockQueue(sql, queueName);
       if (queue === null) throw queueNotFound(queueName);
       sql.wakesOnly(() => [queue.id]);
@@ -136,16 +141,18 @@ export class OverridesService {
       ]);
       const before = overrideAt(stored ?? noOverride, nowMs);
       const after = { queueId: queue.id, limitKey, ...overrideAt(decide(before, nowMs, queue), nowMs) };
-      if (after.pause === before.pause && after.limits === before.limits) return { before, after };
+      // A repeat needs the response itself, because JSON loses the infinite end of a pause.
+      const response = toResponse(queueName, limitKey, after);
+      if (after.pause === before.pause && after.limits === before.limits) return { before, after, response };
       await store(sql, before, after, maxOverrides);
       recordAudit(sql, audit, {
         target: { type: 'queue', id: queueName },
         queue: queueName,
         reason: reason ?? null,
         before: toResponse(queueName, limitKey, before),
-        after: toResponse(queueName, limitKey, after),
+        after: response,
       });
-      return { before, after };
+      return { before, after, response };
     });
     this.notifier.notifyReady(changed.after.queueId, everyType);
     return changed;
@@ -157,8 +164,7 @@ export class OverridesService {
     audit: AuditContext,
     decide: Decide,
   ): Promise<KeyOverride> {
-    const { after } = await this.change(queueName, request, audit, decide);
-    return toResponse(queueName, request.limitKey, after);
+    return (await this.change(queueName, request, audit, decide)).response;
   }
 }
 

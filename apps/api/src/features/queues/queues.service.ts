@@ -11,11 +11,12 @@ import {
 } from '@spool/contracts';
 import { readLimitUsage } from '../../core/limit-causes.js';
 import { type BreakerCommand, breakerStatusOf, commandBreaker } from '../../core/change/breakers.js';
+import { writeOnce } from '../../http/idempotency.js';
 import { AddressGuard } from '../../outbound/address-guard.js';
 import { Notifier } from '../../core/transaction/notifier.js';
 import { everyType } from '../../store/claim/ready-notices.js';
 import { errorKindOf, TransactionConflict } from '../../database/database-error.js';
-import { Database } from '../../database/database.js';
+import { Database, UnknownOutcome } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { checkPrecondition, type Precondition } from '../../http/responses.js';
 import { validate } from '../../http/serves.js';
@@ -85,7 +86,7 @@ export class QueuesService {
     audit: AuditContext,
   ): Promise<{ queue: Queue; isNew: boolean }> {
     await this.checkNewUrl(name, given.push?.url, audit.caller);
-    const { record, isNew } = await this.database.write(async (sql) => {
+    const { record, isNew } = await writeOnce(this.database, audit, async (sql) => {
       const queues = await lockForChange(sql, name, given);
       const current = queues.find((queue) => queue.name === name) ?? null;
       checkPrecondition(precondition, { noun: 'queue', version: current?.version ?? null });
@@ -101,7 +102,7 @@ export class QueuesService {
       return { record: stored, isNew: current === null };
     });
     this.notifyOfPush(record);
-    return { queue: await this.toResponse(record), isNew };
+    return { queue: await this.toChangedResponse(record), isNew };
   }
 
   /** Changes a part of a configuration. Throws `queue_not_found`, `precondition_failed`, `validation_failed`, `conflict`. */
@@ -112,7 +113,7 @@ export class QueuesService {
     audit: AuditContext,
   ): Promise<Queue> {
     await this.checkNewUrl(name, patch.push?.['url'], audit.caller);
-    const record = await this.database.write(async (sql) => {
+    const record = await writeOnce(this.database, audit, async (sql) => {
       const queues = await lockForChange(sql, name, patch);
       const current = findIn(queues, name);
       checkPrecondition(precondition, { noun: 'queue', version: current.version });
@@ -133,7 +134,7 @@ export class QueuesService {
       return await readAgain(sql, name);
     });
     this.notifyOfPush(record);
-    return await this.toResponse(record);
+    return await this.toChangedResponse(record);
   }
 
   /**
@@ -152,14 +153,14 @@ export class QueuesService {
 
   /** Pauses a queue. After the response, no further task is dequeued from the queue (R14). Throws `queue_not_found`. */
   async pause(name: string, reason: string | null, audit: AuditContext): Promise<Queue> {
-    return await this.toResponse(await this.setPaused(name, { paused: true, reason }, audit));
+    return await this.toChangedResponse(await this.setPaused(name, { paused: true, reason }, audit));
   }
 
   /** Resumes a queue. Throws `queue_not_found`. */
   async resume(name: string, audit: AuditContext): Promise<Queue> {
     const record = await this.setPaused(name, { paused: false, reason: null }, audit);
     this.notifier.notifyReady(record.id, everyType);
-    return await this.toResponse(record);
+    return await this.toChangedResponse(record);
   }
 
   private setPaused(
@@ -167,7 +168,7 @@ export class QueuesService {
     state: { readonly paused: boolean; readonly reason: string | null },
     audit: AuditContext,
   ): Promise<QueueRecord> {
-    return this.database.write(async (sql) => {
+    return writeOnce(this.database, audit, async (sql) => {
       const current = await lockQueue(sql, name);
       if (current === null) throw queueNotFound(name);
       await storePaused(sql, current, { isPaused: state.paused, pauseReason: state.reason });
@@ -184,7 +185,7 @@ export class QueuesService {
 
   /** Opens or closes a queue's breaker (B6). Throws `queue_not_found`, or `conflict` if the queue has no breaker. */
   async setBreaker(name: string, command: BreakerCommand, audit: AuditContext): Promise<Queue> {
-    const record = await this.database.write(async (sql) => {
+    const record = await writeOnce(this.database, audit, async (sql) => {
       const queue = await lockQueueShared(sql, name);
       if (queue === null) throw queueNotFound(name);
       await commandBreaker(sql, queue, command, audit);
@@ -192,12 +193,12 @@ export class QueuesService {
       return queue;
     });
     this.notifier.notifyReady(record.id, everyType);
-    return await this.toResponse(record);
+    return await this.toChangedResponse(record);
   }
 
   /** Deletes a queue without live or dead tasks. Throws `queue_not_found`, `queue_not_empty`, `conflict`. */
   async delete(name: string, audit: AuditContext): Promise<void> {
-    await this.database.write(async (sql) => {
+    await writeOnce(this.database, audit, async (sql) => {
       const queues = await lockAllQueues(sql);
       const current = findIn(queues, name);
       checkNoForwardingTo(name, queues, audit.caller);
@@ -260,6 +261,13 @@ export class QueuesService {
         items: visible.map(({ name, configuration }) => ({ name, threadScope: configuration.threadScope })),
         dead: [...counters.values()].reduce((sum, { dead }) => sum + Math.max(0, dead), 0),
       };
+    });
+  }
+
+  /** The counts are read after the commit, so their failure must not look like a refusal of the change. */
+  private toChangedResponse(record: QueueRecord): Promise<Queue> {
+    return this.toResponse(record).catch((error: unknown) => {
+      throw new UnknownOutcome(error, 'The queue could not be read after the change');
     });
   }
 

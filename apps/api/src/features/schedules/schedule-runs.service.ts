@@ -10,7 +10,7 @@ import {
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { type Idempotency, runOnce } from '../../http/idempotency.js';
+import { once } from '../../http/idempotency.js';
 import type { AuditContext, Caller } from '../../shared/caller.js';
 import { Cursors, timeValue } from '../../shared/cursor.js';
 import { queueNotFound, validationFailed } from '../../shared/spool-error.js';
@@ -63,9 +63,10 @@ export class ScheduleRunsService {
   /**
    * Enqueues a schedule's task now, even if an earlier task of the schedule is still live. Throws `schedule_not_found`.
    */
-  trigger(name: string, audit: AuditContext, idempotency: Idempotency | null): Promise<ScheduleRun> {
-    return this.transactions.run(purpose, (transaction) =>
-      runOnce(transaction.sql, idempotency, () => triggerIn(transaction, name, audit)),
+  trigger(name: string, audit: AuditContext): Promise<ScheduleRun> {
+    return this.transactions.run(
+      purpose,
+      once(audit, (transaction) => triggerIn(transaction, name, audit)),
     );
   }
 
@@ -74,36 +75,39 @@ export class ScheduleRunsService {
    * Throws `schedule_not_found`, or `validation_failed` if the range ends in the future or has too many due times.
    */
   backfill(name: string, request: BackfillRequest, audit: AuditContext): Promise<BackfillResponse> {
-    return this.transactions.run(purpose, async (transaction) => {
-      const { sql } = transaction;
-      const { record, queue } = await lockVisible(sql, name, audit.caller);
-      const { times, known } = await pastTimes(sql, record, request);
-      const made = new Set(known.filter(({ taskId }) => taskId !== null).map(({ dueAtMs }) => dueAtMs));
-      const dueAtMs = times.filter((time) => !made.has(time));
-      const replaced = known.filter(({ taskId }) => taskId === null);
-      const fresh = request.dryRun
-        ? dueAtMs.map((time): ScheduleRunRecord => intendedRun(record, time))
-        : await writeBackfill(transaction, record, { dueAtMs, known: replaced });
-      const kept = known.filter(({ taskId }) => taskId !== null);
-      const states = new Map([...(await statesOf(sql, kept)), ...enqueuedStates(fresh)]);
-      const { from, to } = request;
-      if (!request.dryRun)
-        recordAudit(sql, audit, {
-          target: { type: 'schedule', id: name },
-          queue,
-          after: {
-            from: isoTime(from),
-            to: isoTime(to),
-            runs: fresh.length,
-            ids: fresh.flatMap(({ taskId }) => taskId ?? []),
-          },
-        });
-      const runs = [...kept, ...fresh].sort((left, right) => left.dueAtMs - right.dueAtMs);
-      return {
-        runs: runs.map((run) => toRunResponse(run, states)),
-        ...(!request.dryRun && { enqueued: fresh.length }),
-      };
-    });
+    return this.transactions.run(
+      purpose,
+      once(audit, async (transaction) => {
+        const { sql } = transaction;
+        const { record, queue } = await lockVisible(sql, name, audit.caller);
+        const { times, known } = await pastTimes(sql, record, request);
+        const made = new Set(known.filter(({ taskId }) => taskId !== null).map(({ dueAtMs }) => dueAtMs));
+        const dueAtMs = times.filter((time) => !made.has(time));
+        const replaced = known.filter(({ taskId }) => taskId === null);
+        const fresh = request.dryRun
+          ? dueAtMs.map((time): ScheduleRunRecord => intendedRun(record, time))
+          : await writeBackfill(transaction, record, { dueAtMs, known: replaced });
+        const kept = known.filter(({ taskId }) => taskId !== null);
+        const states = new Map([...(await statesOf(sql, kept)), ...enqueuedStates(fresh)]);
+        const { from, to } = request;
+        if (!request.dryRun)
+          recordAudit(sql, audit, {
+            target: { type: 'schedule', id: name },
+            queue,
+            after: {
+              from: isoTime(from),
+              to: isoTime(to),
+              runs: fresh.length,
+              ids: fresh.flatMap(({ taskId }) => taskId ?? []),
+            },
+          });
+        const runs = [...kept, ...fresh].sort((left, right) => left.dueAtMs - right.dueAtMs);
+        return {
+          runs: runs.map((run) => toRunResponse(run, states)),
+          ...(!request.dryRun && { enqueued: fresh.length }),
+        };
+      }),
+    );
   }
 }
 

@@ -61,8 +61,8 @@ export class SchedulesController {
   }
 
   @Serves(routes.triggerSchedule)
-  trigger({ params, audit, idempotency }: Call<typeof routes.triggerSchedule>) {
-    return this.runs.trigger(params.name, audit, idempotency);
+  trigger({ params, audit }: Call<typeof routes.triggerSchedule>) {
+    return this.runs.trigger(params.name, audit);
   }
 
   @Serves(routes.backfillSchedule)

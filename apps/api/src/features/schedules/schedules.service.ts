@@ -20,6 +20,7 @@ import { firstTimeAfterChange, scheduledThreadId } from '@spool/thread-engine';
 import { errorKindOf, TransactionConflict } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { writeOnce } from '../../http/idempotency.js';
 import { RedactedJson } from '../../http/json.js';
 import { Redaction } from '../../http/redaction.js';
 import { checkPrecondition, type Precondition } from '../../http/responses.js';
@@ -98,7 +99,7 @@ export class SchedulesService {
     precondition: Precondition,
     audit: AuditContext,
   ): Promise<{ schedule: Schedule; isNew: boolean }> {
-    return await this.database.write(async (sql) => {
+    const { shown, isNew } = await writeOnce(this.database, audit, async (sql) => {
       const current = await lockSchedule(sql, name);
       requireSpecs(configuration, current);
       const queue = await lockVisibleQueue(sql, configuration, audit.caller);
@@ -108,11 +109,10 @@ export class SchedulesService {
       requireCatchUp(configuration, current);
       await this.store(sql, { name, before, configuration, queue, audit });
       const stored = await readAgain(sql, name);
-      const schedule = keepsHiddenPayload({ before, configuration, audit })
-        ? toChangedResponse(stored, audit.caller)
-        : toScheduleResponse(stored);
-      return { schedule, isNew: current === null };
+      const isHidden = keepsHiddenPayload({ before, configuration, audit });
+      return { shown: isHidden ? shownTo(stored, audit.caller) : stored, isNew: current === null };
     });
+    return { schedule: toScheduleResponse(shown), isNew };
   }
 
   /** Changes part of a schedule's configuration. Throws `schedule_not_found`, and the errors of {@link put}. */
@@ -122,7 +122,7 @@ export class SchedulesService {
     precondition: Precondition,
     audit: AuditContext,
   ): Promise<Schedule> {
-    return await this.database.write(async (sql) => {
+    const changed = await writeOnce(this.database, audit, async (sql) => {
       const before = await lockVisible(sql, name, audit.caller);
       checkPrecondition(precondition, { noun: 'schedule', version: before.record.version });
       const configuration = mergeSchedule(before, patch);
@@ -130,8 +130,9 @@ export class SchedulesService {
       requireCatchUp(configuration, before.record, patch);
       const queue = await lockVisibleQueue(sql, configuration, audit.caller);
       await this.store(sql, { name, before, configuration, queue, audit });
-      return toChangedResponse(await readAgain(sql, name), audit.caller);
+      return shownTo(await readAgain(sql, name), audit.caller);
     });
+    return toScheduleResponse(changed);
   }
 
   /** Dry-runs a {@link put}, and reports why it would be refused. Only reads, and takes no locks. */
@@ -242,7 +243,7 @@ export class SchedulesService {
   }
 
   private async setPaused(name: string, state: SchedulePause, audit: AuditContext): Promise<Schedule> {
-    return await this.database.write(async (sql) => {
+    const changed = await writeOnce(this.database, audit, async (sql) => {
       const { record, queue } = await lockVisible(sql, name, audit.caller);
       const { isPaused, note } = record;
       const tick = await tickWhen(sql, record, state.isPaused);
@@ -254,13 +255,14 @@ export class SchedulesService {
         before: { paused: isPaused, note },
         after: { paused: state.isPaused, note: state.note },
       });
-      return toChangedResponse(await readAgain(sql, name), audit.caller);
+      return shownTo(await readAgain(sql, name), audit.caller);
     });
+    return toScheduleResponse(changed);
   }
 
   /** Deletes a schedule and its runs; its tasks stay. Throws `schedule_not_found`. */
   async delete(name: string, audit: AuditContext): Promise<void> {
-    await this.database.write(async (sql) => {
+    await writeOnce(this.database, audit, async (sql) => {
       const { record, queue } = await lockVisible(sql, name, audit.caller);
       await removeSchedule(sql, record.id);
       recordAudit(sql, audit, {
@@ -488,8 +490,8 @@ const keepsHiddenPayload = ({
 }: Pick<ScheduleChange, 'before' | 'configuration' | 'audit'>): boolean =>
   before !== null && configuration.task.payload === hiddenPayload && !mayRead(audit.caller);
 
-const toChangedResponse = (schedule: WholeSchedule, caller: Caller): Schedule =>
-  toScheduleResponse(mayRead(caller) ? schedule : { ...schedule, payload: hiddenPayload });
+const shownTo = (schedule: WholeSchedule, caller: Caller): WholeSchedule =>
+  mayRead(caller) ? schedule : { ...schedule, payload: hiddenPayload };
 
 const toScheduleResponse = ({ record, queue, payload, latest }: WholeSchedule): Schedule => {
   const { task, ...configuration } = configurationOut(record.configuration);

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { compileFilter, limits, type NewView, type SavedView } from '@spool/contracts';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { writeOnce } from '../../http/idempotency.js';
 import { type AuditContext, type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { recordAudit } from '../../store/access/audit-log.js';
@@ -35,7 +36,7 @@ export class SavedViewsService {
   /** Saves a view, or replaces the caller's view with the same name. Throws `conflict` if there are too many views. */
   async save(view: NewView, audit: AuditContext): Promise<SavedView> {
     const operatorId = operatorIdOf(audit.caller);
-    return await this.database.write(async (sql) => {
+    return await writeOnce(this.database, audit, async (sql) => {
       const operator = (await lockOperators(sql)).find(({ id }) => id === operatorId);
       if (operator === undefined) throw new SpoolError('unauthenticated', 'This operator was deleted.');
       const own = await readOwnViews(sql, operatorId);
@@ -63,15 +64,15 @@ export class SavedViewsService {
 
   /** Deletes a view. Throws `not_found`, and `forbidden` for a shared view that the caller may not delete. */
   async delete(id: string, audit: AuditContext): Promise<void> {
-    const view = (await this.list(audit.caller)).find((one) => one.id === id);
-    if (view === undefined) throw new SpoolError('not_found', `There is no view ${id}.`);
-    if (!view.deletable)
-      throw new SpoolError(
-        'forbidden',
-        'Only its owner or an administrator of every queue may delete a view.',
-      );
-    await this.database.write(async (sql) => {
+    await writeOnce(this.database, audit, async (sql) => {
       await lockOperators(sql);
+      const view = (await readVisibleViews(sql, audit.caller)).find((one) => one.id === id);
+      if (view === undefined) throw new SpoolError('not_found', `There is no view ${id}.`);
+      if (!toViewResponse(view, audit.caller).deletable)
+        throw new SpoolError(
+          'forbidden',
+          'Only its owner or an administrator of every queue may delete a view.',
+        );
       await deleteViews(sql, [view]);
       recordAudit(sql, audit, { target: { type: 'view', id }, before: toAuditState(view) });
     });

@@ -1,5 +1,4 @@
 import type { NewJoin, NewTask } from '@spool/contracts';
-import type { Idempotency } from '../../http/idempotency.js';
 import type { AuditContext } from '../../shared/caller.js';
 
 /** One request to enqueue tasks. */
@@ -7,7 +6,6 @@ export interface EnqueueCall {
   readonly queueName: string;
   readonly tasks: readonly NewTask[];
   readonly audit: AuditContext;
-  readonly idempotency: Idempotency | null;
   /** The join to create for these tasks. A call with a join never shares its transaction with other calls. */
   readonly join?: NewJoin | undefined;
 }

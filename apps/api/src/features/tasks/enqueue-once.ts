@@ -41,7 +41,7 @@ export const enqueueOnce = async (
 ): Promise<EnqueueOutcome[]> => {
   const locking = LockedKeys.lock(
     transaction.sql,
-    calls.flatMap(({ idempotency }) => idempotency ?? []),
+    calls.flatMap(({ audit }) => audit.idempotency ?? []),
   );
   const firstCalls = assumesNewKeys ? firstOfEachKey(calls) : (await locking).firstOf(calls);
   const requireFirst = async (): Promise<void> => {
@@ -54,15 +54,21 @@ export const enqueueOnce = async (
       : await responsesOf(await enqueueIn(transaction, firstCalls, direct, requireFirst));
   const keys = await locking;
   for (const [call, tasks] of firsts)
-    if (call.idempotency !== null) firsts.set(call, tasks.map(withPayloadLast));
+    if (call.audit.idempotency !== undefined) firsts.set(call, tasks.map(withPayloadLast));
   keys.store(
-    [...firsts].flatMap(([{ idempotency }, tasks]) =>
-      idempotency === null ? [] : [[idempotency, tasks.map(withoutTexts)] as const],
+    [...firsts].flatMap(
+      ([
+        {
+          audit: { idempotency },
+        },
+        tasks,
+      ]) => (idempotency === undefined ? [] : [[idempotency, tasks.map(withoutTexts)] as const]),
     ),
   );
   const stored = new Map<EnqueueCall, EnqueuedTask[]>();
   for (const call of calls) {
-    const text = call.idempotency === null || firsts.has(call) ? null : keys.resultOf(call.idempotency);
+    const { idempotency } = call.audit;
+    const text = idempotency === undefined || firsts.has(call) ? null : keys.resultOf(idempotency);
     if (text !== null) stored.set(call, JSON.parse(text) as EnqueuedTask[]);
   }
   const duplicates = [...stored.values()].flat().filter((task) => task.deduplicated === true);

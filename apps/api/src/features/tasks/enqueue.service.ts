@@ -6,7 +6,7 @@ import { taskBatches } from '../../core/batching/call-batcher.js';
 import { type Sharing, type LockWatch, QueueBatcher } from '../../core/batching/queue-batcher.js';
 import { QueueStatsRecorder } from '../../core/statistics/stats-recorder.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
-import { type Idempotency, keyReused } from '../../http/idempotency.js';
+import { keyReused } from '../../http/idempotency.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { isReplacing } from '../../core/change/deduplication.js';
 import { enqueueOnce, type EnqueueOptions, type EnqueueOutcome, KeyRepeated } from './enqueue-once.js';
@@ -44,13 +44,8 @@ export class EnqueueService {
    * task is returned instead. Throws `dedup_conflict` if the key belongs to a different task. May also throw
    * `queue_not_found`, `queue_full` or `idempotency_key_reused`.
    */
-  async enqueue(
-    queueName: string,
-    tasks: readonly NewTask[],
-    audit: AuditContext,
-    idempotency: Idempotency | null,
-  ): Promise<EnqueuedTask[]> {
-    return await this.submit({ queueName, tasks, audit, idempotency });
+  async enqueue(queueName: string, tasks: readonly NewTask[], audit: AuditContext): Promise<EnqueuedTask[]> {
+    return await this.submit({ queueName, tasks, audit });
   }
 
   /** Like {@link enqueue}, but for a batch, which may have a join. */
@@ -112,7 +107,7 @@ export class EnqueueService {
     const { direct } = options;
     const purpose = { kind: 'enqueue', callers: calls.length, isTriedApart: true, ...watch } as const;
     const runner: Pick<TaskTransactions, 'run'> = direct ?? this.transactions;
-    if (calls.some(({ idempotency }) => idempotency !== null))
+    if (calls.some(({ audit }) => audit.idempotency !== undefined))
       return await runner.run(purpose, (transaction) => enqueueOnce(transaction, calls, options));
     const enqueued = await runner.run(purpose, (transaction) => enqueueIn(transaction, calls, direct));
     const responses = await responsesOf(enqueued);

@@ -55,8 +55,10 @@ interface EnqueuedInQueue extends QueueEnqueues {
 }
 
 /** Whether the ids of the tasks are needed before the commit, because other rows refer to them. */
-const needsIds = ({ tasks, audit, idempotency }: EnqueueCall): boolean =>
-  audit.isAudited || idempotency !== null || tasks.some((task) => hasDedupKey(task) || task.awaited === true);
+const needsIds = ({ tasks, audit }: EnqueueCall): boolean =>
+  audit.isAudited ||
+  audit.idempotency !== undefined ||
+  tasks.some((task) => hasDedupKey(task) || task.awaited === true);
 
 /**
  * Enqueues the calls' tasks. A plain enqueue takes two round trips: the first locks, and the second writes and commits.

@@ -19,26 +19,20 @@ export class TasksController {
 
   @Serves(routes.enqueueTask)
   async enqueue(call: Call<typeof routes.enqueueTask>) {
-    const { params, body, headers, audit, idempotency } = call;
-    const [task] = await this.enqueues.enqueue(
-      params.queue,
-      withTraceparent(headers, [body]),
-      audit,
-      idempotency,
-    );
+    const { params, body, headers, audit } = call;
+    const [task] = await this.enqueues.enqueue(params.queue, withTraceparent(headers, [body]), audit);
     if (task === undefined) throw new Error('An enqueue of one task has one result.');
     call.setStatus(task.deduplicated === true ? 200 : 201);
     return task;
   }
 
   @Serves(routes.enqueueBatch)
-  enqueueBatch({ params, body, headers, audit, idempotency }: Call<typeof routes.enqueueBatch>) {
+  enqueueBatch({ params, body, headers, audit }: Call<typeof routes.enqueueBatch>) {
     const [task] = body.join === undefined ? [] : withTraceparent(headers, [body.join.task]);
     const join = body.join && task && { ...body.join, task };
     return this.enqueues.enqueueBatch(params.queue, {
       tasks: withTraceparent(headers, body.tasks),
       audit,
-      idempotency,
       join,
     });
   }

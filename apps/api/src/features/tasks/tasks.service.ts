@@ -26,9 +26,11 @@ import { ScanPacer } from '../../core/scan-pacer.js';
 import { Database } from '../../database/database.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { once } from '../../http/idempotency.js';
 import { Redaction } from '../../http/redaction.js';
 import {
   hiddenPayload,
+  onlyResult,
   toAttemptResponses,
   toHoldResponse,
   toNextStepResponse,
@@ -155,21 +157,28 @@ export class TasksService {
   }
 
   /** Gives an ENQUEUED task another time (R3) or priority (R20). Throws `task_not_found`, `task_not_enqueued`. */
-  reschedule(id: string, request: RescheduleRequest, audit: AuditContext): Promise<Task> {
-    return this.transactions.run({ kind: 'reschedule' }, (transaction) =>
-      rescheduleIn(transaction, id, request, audit),
+  async reschedule(id: string, request: RescheduleRequest, audit: AuditContext): Promise<Task> {
+    const { task, texts } = await this.transactions.run(
+      { kind: 'reschedule' },
+      once(audit, (transaction) => rescheduleIn(transaction, id, request, audit), withoutTexts),
     );
+    return toTaskResponse(task, texts);
   }
 
   /** Deletes one task in any state (R8). Throws `task_not_found`. */
   async deleteOne(id: string, audit: AuditContext): Promise<void> {
-    const [result] = await this.deleteMany([id], audit);
-    if (result?.status !== 'ok') throw taskNotFound(id);
+    await this.transactions.run(
+      { kind: 'delete' },
+      once(audit, async (transaction) => onlyResult(await deleteIn(transaction, [id], audit))),
+    );
   }
 
   /** Deletes tasks in any state (R8). Returns a result for each id. */
   deleteMany(ids: readonly string[], audit: AuditContext): Promise<(DeleteResult | ItemRefusal)[]> {
-    return this.transactions.run({ kind: 'delete' }, (transaction) => deleteIn(transaction, ids, audit));
+    return this.transactions.run(
+      { kind: 'delete' },
+      once(audit, (transaction) => deleteIn(transaction, ids, audit)),
+    );
   }
 }
 
@@ -282,7 +291,7 @@ const rescheduleIn = async (
   id: string,
   { scheduledAt: scheduledAtMs, priority }: RescheduleRequest,
   audit: AuditContext,
-): Promise<Task> => {
+): Promise<WholeTask> => {
   const { sql } = transaction;
   const seen = await findTask(sql, id, audit.caller);
   if (seen.threadId !== null && seen.threadKey === threadKeyOf(0, seen.threadId))
@@ -303,7 +312,7 @@ const rescheduleIn = async (
     await changeTasks(transaction, locked, [{ kind: 'returned', id, scheduledAtMs, attempt }]);
   if (priority !== undefined)
     await changePriorities(transaction, [{ task, queue: queueOf(locked, task), priority }]);
-  const { task: changed, texts } = await findWholeTask(sql, id, audit.caller);
+  const changed = await findWholeTask(sql, id, audit.caller);
   const requestedOf = (state: Pick<TaskRecord, 'scheduledAtMs' | 'priority'>) => ({
     ...(scheduledAtMs === undefined ? {} : { scheduledAt: isoTime(state.scheduledAtMs) }),
     ...(priority === undefined ? {} : { priority: state.priority }),
@@ -313,11 +322,17 @@ const rescheduleIn = async (
     target: { type: 'task', id },
     queue: seen.queue,
     before: requestedOf(task),
-    after: requestedOf(changed),
+    after: requestedOf(changed.task),
   });
-  if (mayRead(audit.caller)) return toTaskResponse(changed, texts);
-  return toTaskResponse({ ...changed, error: null, deadLetter: null }, { ...texts, payload: hiddenPayload });
+  return mayRead(audit.caller) ? changed : withoutTexts(changed);
 };
+
+type WholeTask = Awaited<ReturnType<typeof findWholeTask>>;
+
+const withoutTexts = ({ task, texts }: WholeTask): WholeTask => ({
+  task: { ...task, error: null, deadLetter: null },
+  texts: { ...texts, payload: hiddenPayload },
+});
 
 const deleteIn = async (
   transaction: TaskTransaction,

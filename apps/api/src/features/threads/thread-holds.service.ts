@@ -17,6 +17,7 @@ import { TransactionConflict } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { once } from '../../http/idempotency.js';
 import { toHoldResponse } from '../../http/task-presenter.js';
 import { workOffInTurns } from '../../scheduler/turns.js';
 import {
@@ -160,16 +161,19 @@ export class ThreadHoldsService {
 
   /** Retries, skips or drops the dead task that holds a thread. Throws `conflict` if no dead task holds the thread. */
   resolve(request: ThreadName & ResolveRequest, audit: AuditContext): Promise<HoldResult> {
-    return this.transactions.run({ kind: 'hold' }, async (transaction) => {
-      const thread = await findThread(transaction.sql, request, audit.caller);
-      const retried = await resolveDeath(transaction, thread, request);
-      const change = { key: thread.key, before: thread.hold, after: null };
-      await recordChanges(transaction.sql, audit, [{ thread, change }], {
-        reason: request.reason ?? null,
-        after: { action: request.action, ...retried },
-      });
-      return { threadId: thread.threadId, queue: thread.scope, hold: null, ...retried };
-    });
+    return this.transactions.run(
+      { kind: 'hold' },
+      once(audit, async (transaction) => {
+        const thread = await findThread(transaction.sql, request, audit.caller);
+        const retried = await resolveDeath(transaction, thread, request);
+        const change = { key: thread.key, before: thread.hold, after: null };
+        await recordChanges(transaction.sql, audit, [{ thread, change }], {
+          reason: request.reason ?? null,
+          after: { action: request.action, ...retried },
+        });
+        return { threadId: thread.threadId, queue: thread.scope, hold: null, ...retried };
+      }),
+    );
   }
 
   /** Releases the holds that have expired by the database's clock. */
@@ -188,14 +192,17 @@ export class ThreadHoldsService {
     audit: AuditContext,
     decide: HoldDecision<NamedThread>,
   ): Promise<HoldResult> {
-    return this.transactions.run({ kind: 'hold' }, async (transaction) => {
-      const thread = await findThread(transaction.sql, request, audit.caller);
-      const change = await changeHold(transaction, thread, decide);
-      await recordChanges(transaction.sql, audit, [{ thread, change }], { reason: request.reason ?? null });
-      const goneIds = await readGoneDeadTasks(transaction.sql, [change.after]);
-      const hold = change.after && toHoldResponse(change.after, null, goneIds);
-      return { threadId: thread.threadId, queue: thread.scope, hold };
-    });
+    return this.transactions.run(
+      { kind: 'hold' },
+      once(audit, async (transaction) => {
+        const thread = await findThread(transaction.sql, request, audit.caller);
+        const change = await changeHold(transaction, thread, decide);
+        await recordChanges(transaction.sql, audit, [{ thread, change }], { reason: request.reason ?? null });
+        const goneIds = await readGoneDeadTasks(transaction.sql, [change.after]);
+        const hold = change.after && toHoldResponse(change.after, null, goneIds);
+        return { threadId: thread.threadId, queue: thread.scope, hold };
+      }),
+    );
   }
 }
 

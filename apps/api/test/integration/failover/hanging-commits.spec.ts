@@ -29,7 +29,10 @@ describe('While commits hang', () => {
     try {
       expect(await idle.call('POST', '/v1/deploys', { note: 'first' })).toMatchObject({
         status: 503,
-        body: { detail: expect.stringMatching(/still open: this may have taken effect/) },
+        body: {
+          detail: expect.stringMatching(/still open: this may have taken effect/),
+          mayHaveTakenEffect: true,
+        },
       });
       await idle.close();
     } finally {

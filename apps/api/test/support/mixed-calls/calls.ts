@@ -98,9 +98,10 @@ const enqueue = async ({ application }: TestSpool, call: Call, audit: AuditConte
     key === undefined
       ? null
       : { digest: sha256(key).toString('hex', 0, 16), secret: sha256(requestTextOf(call)) };
-  const { tasks } = await application.app
-    .get(EnqueueService)
-    .enqueueBatch(queue, { ...newTaskBatch.parse({ tasks: call.tasks, join }), audit, idempotency });
+  const { tasks } = await application.app.get(EnqueueService).enqueueBatch(queue, {
+    ...newTaskBatch.parse({ tasks: call.tasks, join }),
+    audit: { ...audit, idempotency: idempotency ?? undefined },
+  });
   return { enqueued: tasks.map(({ id, deduplicated }) => ({ id, isDuplicate: deduplicated === true })) };
 };
 

@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends requests to the routes for which the client has no method. */
 final class RawRequests {
-  static final Pattern TAKES_IDEMPOTENCY_KEY =
+  /** The changes that take no idempotency key. */
+  static final Pattern WITHOUT_KEY =
       Pattern.compile(
-          "/v1/(queues/[^/]+/(tasks|tasks/batch|purge)|schedules/[^/]+/trigger|api-keys(/[^/]+/rotate)?|deploys|operations|operators)");
+          "/v1/(session(/.*)?|tasks/([^/]+/)?(keepalive|complete|fail|release|logs|pause-limit-key)|queues/[^/]+/(dequeue|exchange|cancel-dequeues)|(queues/[^/]+/push|alert-channels/[^/]+)/test)");
 
   private static final Pattern VARIABLE = Pattern.compile("\\{\\w*}");
   private static final Set<String> METHODS = Set.of("GET", "PUT", "DELETE", "POST", "PATCH");
@@ -63,10 +64,7 @@ final class RawRequests {
     request
         .setHeader("Accept", "application/json, */*")
         .header("Idempotency-Key", UUID.randomUUID().toString());
-    boolean isSafe =
-        method.equals("POST")
-            ? TAKES_IDEMPOTENCY_KEY.matcher(path.getRawPath()).matches()
-            : !method.equals("PATCH");
+    boolean isSafe = !method.equals("POST") || !WITHOUT_KEY.matcher(path.getRawPath()).matches();
     Optional<String> text =
         retries.repeat(
             isSafe,

@@ -59,7 +59,7 @@ final class Retries {
       try {
         return call.run(isPatient ? leftMs : Math.min(TRY_MS * tries, leftMs), mayBeDone);
       } catch (SpoolException e) {
-        mayBeDone |= e.mayHaveTakenEffect() && !isTurnedAway(e);
+        mayBeDone |= e.mayHaveTakenEffect() && !e.isTurnedAway();
         long pause = Time.pause(tries, e);
         // A last try without time to finish would hide the cause behind a timeout.
         if (!e.isTransient() || (mayBeDone && !isSafe) || Time.now() + pause + 250 >= deadline) {
@@ -68,11 +68,5 @@ final class Retries {
         Time.sleep(pause);
       }
     }
-  }
-
-  private static boolean isTurnedAway(SpoolException failure) {
-    return failure.status() == 429
-        || (failure.code().equals("unavailable")
-            && !String.valueOf(failure.getMessage()).contains("may have taken effect"));
   }
 }

@@ -172,9 +172,9 @@ public abstract class SpoolClient {
   public abstract String restartDeadTask(String id);
 
   /**
-   * Calls any other route, with the key, retries and errors of this client. A PATCH, or a POST to a
-   * route without idempotency keys, is not repeated if it may have taken effect. The client throws
-   * instead. A GET, PUT or DELETE is repeated if its response is lost.
+   * Calls any other route, with the key, retries and errors of this client. Each call has its own
+   * idempotency key, and is repeated if its response is lost. A POST to a route without such keys
+   * is not repeated if it may have taken effect. The client throws instead.
    *
    * @param path such as <code>/v1/threads/{id}/hold</code>, also with a query
    * @param body a map, a record or null. In a map, a {@link Duration} becomes milliseconds, and a

@@ -17,6 +17,7 @@ public class SpoolException extends RuntimeException {
   private final int status;
   private @Nullable Duration retryAfter;
   private @Nullable String taskId;
+  private boolean hasNoEffect;
 
   /** Creates an exception, for example for a mock to throw. */
   public SpoolException(String code, int status, String message, @Nullable Throwable cause) {
@@ -74,6 +75,16 @@ public class SpoolException extends RuntimeException {
   SpoolException withTaskId(@Nullable String id) {
     taskId = id;
     return this;
+  }
+
+  SpoolException withNoEffect(boolean isCertain) {
+    hasNoEffect = isCertain;
+    return this;
+  }
+
+  /** Whether Spool, or the rate limit of a gateway, says that the call has changed nothing. */
+  boolean isTurnedAway() {
+    return hasNoEffect || status == 429;
   }
 
   /** Spool's own word that an object is missing, and not the 404 of a wrong address. */

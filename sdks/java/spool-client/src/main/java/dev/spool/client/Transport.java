@@ -129,7 +129,8 @@ final class Transport {
     body.findString("requestId").ifPresent(id -> message.append(", request ").append(id));
     message.append(')');
     return new SpoolException(code, response.statusCode(), message.toString(), null)
-        .withTaskId(body.findString("taskId").orElse(null));
+        .withTaskId(body.findString("taskId").orElse(null))
+        .withNoEffect(!body.find("mayHaveTakenEffect", Boolean.class).orElse(true));
   }
 
   private SpoolException unexpected(HttpResponse<String> response, Exception cause) {

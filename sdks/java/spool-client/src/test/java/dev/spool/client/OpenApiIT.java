@@ -168,17 +168,20 @@ class OpenApiIT extends WithSpool {
 
   @Test
   void knowsTheRoutesWithIdempotencyKeys() {
+    var asking = List.of("check", "preview");
     assertThat(document.get("paths").properties())
+        .filteredOn(route -> route.getValue().has("post"))
+        .filteredOn(route -> asking.stream().noneMatch(route.getKey()::endsWith))
         .isNotEmpty()
         .allSatisfy(route ->
-            assertThat(RawRequests.TAKES_IDEMPOTENCY_KEY.matcher(route.getKey()).matches())
+            assertThat(RawRequests.WITHOUT_KEY.matcher(route.getKey()).matches())
                 .as(route.getKey())
                 .isEqualTo(
                     route
                         .getValue()
                         .at("/post/parameters")
                         .valueStream()
-                        .anyMatch(parameter ->
+                        .noneMatch(parameter ->
                             resolve(parameter).path("name").asText().equals("Idempotency-Key"))));
   }
 }
