@@ -135,6 +135,17 @@ def test_a_wait_that_times_out_has_the_task(client, queue, rest):
     assert rest.get(f"tasks/{caught.value.task_id}").json()["payload"] == 7
 
 
+@pytest.mark.parametrize(
+    ("field", "is_repeated"),
+    [(b',"mayHaveTakenEffect":false', True), (b',"mayHaveTakenEffect":true', False), (b"", False)],
+)
+def test_a_call_without_a_key_is_repeated_only_if_it_had_no_effect(server, field, is_repeated):
+    server.reply = (503, {}, b'{"code":"unavailable","detail":"Down."' + field + b"}")
+    with pytest.raises(SpoolError):
+        Client(server.url, "key", timeout=2).request("POST", "/v1/queues/a/pause", {})
+    assert (len(server.requests) > 1) == is_repeated
+
+
 def test_a_failure_names_its_cause(failure_of, access, server):
     assert failure_of(**access, timeout=30).code == "queue_not_found"
     assert failure_of(access["url"], timeout=30).code == "unauthenticated"

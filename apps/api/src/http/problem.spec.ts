@@ -20,6 +20,7 @@ describe('An error’s problem document', () => {
         code,
         detail: 'what happened',
         requestId: 'r1',
+        mayHaveTakenEffect: code === 'internal_error',
       });
     }
   });

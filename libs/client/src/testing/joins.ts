@@ -2,7 +2,7 @@ import { isLive, type Join, type JoinCounts, type NewJoin, type NewTask } from '
 import { countAbandoned, isJoinBlocked, isJoinOver, type JoinProgress } from '@spool/thread-engine';
 import { pageOf, Refusal, type RouteHandlers } from './router.js';
 import { isInDlq, isoTime, type JoinRecord, type QueueRecord, type Store, type TaskRecord } from './store.js';
-import { checkEnqueue, checkTasks, enqueue, insert, newestFirst, oncePerKey } from './tasks.js';
+import { checkEnqueue, checkTasks, enqueue, insert, newestFirst } from './tasks.js';
 
 /** Which join counter a task belongs to. Null for a restarted task, because its replacement is counted instead (J3). */
 const countedAs = (store: Store, { id, state }: TaskRecord): keyof JoinCounts | null => {
@@ -103,13 +103,12 @@ const joinOf = (store: Store, id: string): JoinRecord => {
 
 /** The routes of batches and their joins. */
 export const batchHandlers = (store: Store): RouteHandlers => ({
-  enqueueBatch: ({ params, body: { tasks, join }, idempotencyKey }) =>
-    oncePerKey(store, idempotencyKey, [params.queue, tasks, join], () => {
-      const queue = store.queue(params.queue);
-      if (join !== undefined) return openJoin(store, queue, tasks, join);
-      checkEnqueue(store, queue, tasks);
-      return { tasks: tasks.map((task) => enqueue(store, queue, task)) };
-    }),
+  enqueueBatch: ({ params, body: { tasks, join } }) => {
+    const queue = store.queue(params.queue);
+    if (join !== undefined) return openJoin(store, queue, tasks, join);
+    checkEnqueue(store, queue, tasks);
+    return { tasks: tasks.map((task) => enqueue(store, queue, task)) };
+  },
   getJoin: ({ params }) => toJoin(store, joinOf(store, params.id)),
   listJoins: ({ query }) => {
     const kept = [...store.joins.values()].filter((join) => isKept(store, join)).reverse();

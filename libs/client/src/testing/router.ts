@@ -8,6 +8,7 @@ import {
   numbersHeader,
   problemStatus,
   routes,
+  withComparableNumbers,
   type Page,
   type Problem,
   type ProblemCode,
@@ -73,7 +74,6 @@ type Routes = typeof routes;
 type Part = 'params' | 'query' | 'body';
 type RequestOf<Called> = { readonly [Name in Part & keyof Called]: z.output<Called[Name]> } & {
   readonly signal: AbortSignal | null;
-  readonly idempotencyKey: string | null;
   readonly dequeueId: string | null;
   readonly isOnlyCreate: boolean;
   readonly usesQueueTimeout: boolean;
@@ -114,8 +114,24 @@ const echoOf = (headers: Headers): Record<string, string> =>
 /** What precedes the route if the client has the address of a Spool under a path. No such path begins like a route. */
 const basePath = /^(?!\/(?:v1|health)\/).*?(?=\/(?:v1|health)\/(?!v1\/|health\/))/;
 
+/** The first request of each `Idempotency-Key`, with its result. */
+type FirstCalls = Map<string, { readonly request: string; readonly result: unknown }>;
+
+/** Runs `act` once per key. A repeated request gets the first result again. */
+const oncePerKey = (firstCalls: FirstCalls, key: string, asked: unknown, act: () => unknown): unknown => {
+  const request = JSON.stringify(asked, (name, value: unknown) =>
+    name === 'payload' && typeof value === 'string' ? withComparableNumbers(value) : value,
+  );
+  const first = firstCalls.get(key) ?? { request, result: act() };
+  if (first.request !== request)
+    throw new Refusal('idempotency_key_reused', 'This key belongs to another request.');
+  firstCalls.set(key, first);
+  return first.result;
+};
+
 const dispatch = async (
   handlers: RouteHandlers,
+  firstCalls: FirstCalls,
   request: Request,
   signal: AbortSignal | null,
 ): Promise<Response> => {
@@ -140,7 +156,7 @@ const dispatch = async (
   const parameters = Object.entries(pattern.exec(pathname)?.groups ?? {});
   const parse = (part: Part, value: unknown) => route[part] && validate(route[part], value);
   signal?.throwIfAborted();
-  const result = await handle({
+  const asked = {
     params: parse(
       'params',
       Object.fromEntries(parameters.map(([key, value]) => [key, decodeURIComponent(value)])),
@@ -149,10 +165,16 @@ const dispatch = async (
     body: parse('body', parseBody(text, request.headers)),
     signal,
     isOnlyCreate,
-    idempotencyKey: request.headers.get('idempotency-key'),
     dequeueId: validate(dequeueId.nullable(), request.headers.get(dequeueIdHeader)),
     usesQueueTimeout: request.headers.get(keepaliveTimeoutHeader) === 'queue',
-  });
+  };
+  const isKeyed =
+    route.takesIdempotencyKey === true && !(isRecord(asked.body) && asked.body['dryRun'] === true);
+  const key = isKeyed ? request.headers.get('idempotency-key') : null;
+  const act = (): unknown => handle(asked);
+  const result = await (key === null
+    ? act()
+    : oncePerKey(firstCalls, key, [name, asked.params, asked.query, asked.body], act));
   const headers = echoOf(request.headers);
   if (!isRecord(result)) return new Response(null, { status: 204, headers });
   return new Response(serialize(result).text, {
@@ -169,12 +191,12 @@ const problemOf = (error: unknown) => {
 
 /** A `fetch` that validates requests by the contracts and passes them to the handlers. */
 export const fetchOf =
-  (handlers: RouteHandlers): typeof fetch =>
+  (handlers: RouteHandlers, firstCalls: FirstCalls = new Map()): typeof fetch =>
   async (address, { signal = null, ...init } = {}) => {
     let request: Request | undefined;
     try {
       request = new Request(address, init);
-      return await dispatch(handlers, request, signal);
+      return await dispatch(handlers, firstCalls, request, signal);
     } catch (error) {
       signal?.throwIfAborted();
       const problem = problemOf(error);

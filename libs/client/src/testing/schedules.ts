@@ -14,7 +14,6 @@ import { prepareExact } from './request-body.js';
 import { checkPrecondition, pageOf, Refusal, validate, type RouteHandlers } from './router.js';
 import { nextTimeOf, trigger } from './schedule-runs.js';
 import { isoTime, type RunRecord, type ScheduleRecord, type Store } from './store.js';
-import { oncePerKey } from './tasks.js';
 
 const latestRuns = 5;
 
@@ -158,10 +157,7 @@ export const scheduleHandlers = (store: Store): RouteHandlers => {
     },
     pauseSchedule: ({ params, body }) => setPause(params.name, { paused: true, note: body.note ?? null }),
     resumeSchedule: ({ params }) => setPause(params.name, { paused: false }),
-    triggerSchedule: ({ params: { name }, idempotencyKey }) =>
-      oncePerKey(store, idempotencyKey, ['trigger', name], () =>
-        toRun(store, trigger(store, find(store, name))),
-      ),
+    triggerSchedule: ({ params: { name } }) => toRun(store, trigger(store, find(store, name))),
     deleteSchedule: ({ params }) => void store.schedules.delete(find(store, params.name).name),
   };
 };

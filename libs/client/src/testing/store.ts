@@ -210,7 +210,6 @@ export class Store {
   readonly tasks = new Map<string, TaskRecord>();
   readonly joins = new Map<string, JoinRecord>();
   readonly schedules = new Map<string, ScheduleRecord>();
-  readonly enqueuesByKey = new Map<string, { readonly request: string; readonly response: unknown }>();
   readonly #waiting = new Set<() => void>();
   #lastId = 0;
   #lastJoinId = 0;

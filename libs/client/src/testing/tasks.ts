@@ -2,7 +2,6 @@ import {
   defaultPriority,
   derivedIdempotencyKey,
   isLive,
-  withComparableNumbers,
   type EnqueuedTask,
   type NewTask,
   type RescheduleRequest,
@@ -185,27 +184,6 @@ export const enqueue = (
   return { ...toTask(store, task), deduplicated: replaced === null ? undefined : true };
 };
 
-/** Runs `act` once per `Idempotency-Key`. A repeated request gets the first response again. */
-export const oncePerKey = <Response>(
-  store: Store,
-  idempotencyKey: string | null,
-  asked: unknown,
-  act: () => Response,
-): Response => {
-  if (idempotencyKey === null) return act();
-  const request = JSON.stringify(asked, (name, value: unknown) =>
-    name === 'payload' && typeof value === 'string' ? withComparableNumbers(value) : value,
-  );
-  const first = store.enqueuesByKey.get(idempotencyKey);
-  // The cast is safe: equal requests belong to the same route, so the stored response has the right type.
-  if (first?.request === request) return first.response as Response;
-  if (first !== undefined)
-    throw new Refusal('idempotency_key_reused', 'This key belongs to another request.');
-  const response = act();
-  store.enqueuesByKey.set(idempotencyKey, { request, response });
-  return response;
-};
-
 const reschedule = (
   store: Store,
   task: TaskRecord,
@@ -305,12 +283,11 @@ const hasTag =
 
 /** The routes of tasks for producers and operators. */
 export const taskHandlers = (store: Store): RouteHandlers => ({
-  enqueueTask: ({ params, body, idempotencyKey }) =>
-    oncePerKey(store, idempotencyKey, [params.queue, body], () => {
-      const queue = store.queue(params.queue);
-      checkEnqueue(store, queue, [body]);
-      return enqueue(store, queue, body);
-    }),
+  enqueueTask: ({ params, body }) => {
+    const queue = store.queue(params.queue);
+    checkEnqueue(store, queue, [body]);
+    return enqueue(store, queue, body);
+  },
   getTask: async ({ params: { id }, query: { waitMs = 0 }, signal }) =>
     toDetail(store, waitMs === 0 ? store.task(id) : await awaitEnd(store, id, waitMs, signal)),
   getTaskLog: ({ params }) => store.task(params.id).log,

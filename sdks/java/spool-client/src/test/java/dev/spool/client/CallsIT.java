@@ -112,10 +112,17 @@ class CallsIT extends WithSpool {
       assertThat(gateway.losing("DELETE").deleteTask(id)).isTrue();
       assertThat(spool.deleteTask(id)).isFalse();
       assertThat(spool.getTask(id)).isEmpty();
+      var before = spool.request("GET", "/v1/queues/{queue}", null, Map.class, queue);
+      var change = Map.of("maxAttempts", 7);
+      var after =
+          gateway.losing("PATCH").request("PATCH", "/v1/queues/{queue}", change, Map.class, queue);
+      assertThat(((Number) after.get("version")).intValue())
+          .isEqualTo(((Number) before.get("version")).intValue() + 1);
+      var worker = Map.of("workerId", "w");
       assertThatThrownBy(() ->
               gateway
                   .losing("POST")
-                  .request("POST", "/v1/queues/{queue}/pause", null, Void.class, queue))
+                  .request("POST", "/v1/queues/{queue}/dequeue", worker, Void.class, queue))
           .hasMessageContaining("502");
       assertThat(
               gateway

@@ -2,6 +2,7 @@ package dev.spool.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -57,6 +58,10 @@ class OutageLogTest {
     String action = call.getRequestURI().getPath().replaceAll(".*/", "");
     if (action.equals("batch")) {
       respond(call, 403, "{'code':'forbidden','detail':'No scope.'}");
+    } else if (action.equals("test")) {
+      refused.add(action);
+      String field = refused.size() == 1 ? ",'mayHaveTakenEffect':false" : "";
+      respond(call, 503, "{'code':'unavailable','detail':'Down.'" + field + "}");
     } else if (hasTask.getAndSet(false)) {
       respond(call, 200, ONE_TASK);
     } else if (isDown) {
@@ -82,6 +87,13 @@ class OutageLogTest {
 
   private List<String> problems() {
     return logged.lines.stream().filter(line -> !line.startsWith("INFO")).toList();
+  }
+
+  @Test
+  void aCallWithoutKeyIsRepeatedOnlyWhileSpoolSaysThatItHadNoEffect() {
+    assertThatThrownBy(() -> spool.request("POST", "/v1/queues/a/push/test", null, Void.class))
+        .hasMessageContaining("Down.");
+    assertThat(refused).hasSize(2);
   }
 
   @Test
