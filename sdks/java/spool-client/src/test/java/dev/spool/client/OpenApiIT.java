@@ -168,7 +168,7 @@ class OpenApiIT extends WithSpool {
 
   @Test
   void knowsTheRoutesWithIdempotencyKeys() {
-    var asking = List.of("check", "preview");
+    var asking = List.of("check", "check-leases", "preview", "forecast");
     assertThat(document.get("paths").properties())
         .filteredOn(route -> route.getValue().has("post"))
         .filteredOn(route -> asking.stream().noneMatch(route.getKey()::endsWith))
