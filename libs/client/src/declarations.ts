@@ -1,12 +1,11 @@
-import type { routes } from '@spool/contracts';
+import type { DeclarationResult, routes } from '@spool/contracts';
 import { Deadline } from './deadline.js';
-import { differences } from './differences.js';
 import { SpoolProblem } from './errors.js';
 import type { Logger } from './logger.js';
-import type { PutCondition, Queues } from './queues.js';
+import type { Queues } from './queues.js';
 import { boundedRetryAfterMs, isOutage, jitteredDelayMs, wait } from './retry.js';
 import type { Schedules } from './schedules.js';
-import type { AnswerOf, BodyOf, CallOptions } from './transport.js';
+import type { BodyOf, CallOptions } from './transport.js';
 
 /** The queues and schedules that an application needs, by name. */
 export interface Declarations {
@@ -17,59 +16,6 @@ export interface Declarations {
 }
 
 type QueueSettings = NonNullable<BodyOf<typeof routes.putQueue>>;
-
-/** The calls that queues and schedules have in common. */
-interface Configurable<Settings> {
-  get(name: string, options: CallOptions): Promise<object>;
-  put(name: string, settings: Settings, options: CallOptions & { condition: PutCondition }): Promise<unknown>;
-  patch(name: string, settings: Settings, options: CallOptions): Promise<unknown>;
-  check(
-    name: string,
-    request: { configuration: Settings },
-    options: CallOptions,
-  ): Promise<AnswerOf<typeof routes.checkQueue>>;
-}
-
-const hasCode = (error: unknown, ...codes: SpoolProblem['code'][]): boolean =>
-  error instanceof SpoolProblem && codes.includes(error.code);
-
-/** Creates or updates one queue or schedule, and is safe to repeat. Returns the settings that it changed in an existing one. */
-const apply = async <Settings>(
-  calls: Configurable<Settings>,
-  name: string,
-  settings: Settings,
-  options: CallOptions,
-): Promise<string[]> => {
-  // Always call both `get` and `put`. If the API key lacks the scope for either call, the first deploy then fails,
-  // rather than some later one.
-  const found = await calls.get(name, options).catch((error: unknown) => {
-    if (hasCode(error, 'queue_not_found', 'schedule_not_found')) return null;
-    throw error;
-  });
-  try {
-    await calls.put(name, settings, { ...options, condition: { onlyCreate: true } });
-    return [];
-  } catch (error) {
-    // `precondition_failed` means that the queue or schedule exists, so go on to update it. Do the same if it exists
-    // and validation failed: some settings, such as a rate's `burst`, are valid only when merged with the stored ones.
-    const mayBePartial = found !== null && hasCode(error, 'validation_failed');
-    if (!mayBePartial && !hasCode(error, 'precondition_failed')) throw error;
-  }
-  const changed = differences(settings, found ?? (await calls.get(name, options)));
-  if (changed.length === 0) return [];
-  // Responses hide secrets and redact payloads, so those values can look different when they are not. Ask Spool which
-  // of them are unchanged.
-  const same = await calls.check(name, { configuration: settings }, options).then(
-    ({ unchangedSecrets }) => unchangedSecrets.map((pointer) => pointer.toLowerCase()),
-    (error: unknown): string[] => {
-      if (hasCode(error, 'validation_failed')) return [];
-      throw error;
-    },
-  );
-  const differing = changed.filter((pointer) => !same.includes(pointer.toLowerCase()));
-  if (differing.length > 0) await calls.patch(name, settings, options);
-  return differing;
-};
 
 /** Sorts the queues so that a queue that receives dead tasks is created before the queues that forward them. */
 const inCreationOrder = (queues: NonNullable<Declarations['queues']>) => {
@@ -125,19 +71,19 @@ export const applyDeclarations = async (
     throw new TypeError('Declare queues and schedules by name, such as { queues: { orders: {} } }.');
   const deadline = new Deadline(timeoutMs, signal);
   const options = { ...rest, signal: deadline.signal };
-  const declare = async (subject: string, act: () => Promise<string[]>): Promise<void> => {
-    const settings = await throughOutage(deadline, act).catch((error: unknown) => {
+  const declare = async (subject: string, act: () => Promise<DeclarationResult>): Promise<void> => {
+    const { outcome, changes } = await throughOutage(deadline, act).catch((error: unknown) => {
       throw naming(subject, error);
     });
-    if (settings.length > 0) logger.info({ settings }, `The ${subject} is changed to its declared settings.`);
+    const settings = changes.map(({ path }) => path);
+    if (outcome === 'changed')
+      logger.info({ settings }, `The ${subject} is changed to its declared settings.`);
   };
   try {
     for (const [name, settings] of inCreationOrder(queues))
-      await declare(`queue "${name}"`, () => apply<QueueSettings>(client.queues, name, settings, options));
+      await declare(`queue "${name}"`, () => client.queues.declare(name, settings, {}, options));
     for (const [name, settings] of Object.entries(schedules))
-      await declare(`schedule "${name}"`, () =>
-        apply<typeof settings>(client.schedules, name, settings, options),
-      );
+      await declare(`schedule "${name}"`, () => client.schedules.declare(name, settings, {}, options));
   } finally {
     deadline.clear();
   }

@@ -233,3 +233,11 @@ export const problemFrom = (response: ResponseHead, text: string): SpoolProblem 
     mayHaveTakenEffect,
   });
 };
+
+/** Rethrows the error of a declaration. Only a Spool without its route responds with `not_found`. */
+export const explainMissingRoute = (error: unknown): never => {
+  if (!(error instanceof SpoolProblem) || error.code !== 'not_found') throw error;
+  const { code, status, title, requestId, errors, retryAfterMs } = error;
+  const detail = 'This Spool is too old to compare declarations. Upgrade every replica of the server first.';
+  throw new SpoolProblem({ code, status, title, detail, requestId, errors, retryAfterMs });
+};

@@ -1,5 +1,5 @@
 import { routes } from '@spool/contracts';
-import { SpoolProblem } from './errors.js';
+import { explainMissingRoute, SpoolProblem } from './errors.js';
 import { isRecord } from './json.js';
 import type { BodyOf, CallOptions, JsonBody, QueryOf, Transport } from './transport.js';
 
@@ -64,6 +64,17 @@ export class Queues {
   /** Changes a part of a queue's configuration; nested settings are merged. */
   patch(queue: string, part: BodyOf<typeof routes.patchQueue>, options?: CallOptions) {
     return this.transport.call(routes.patchQueue, { params: { queue }, body: part }, options);
+  }
+
+  /** Creates a queue, or changes the settings that differ, and returns the changes. With `dryRun`, it only compares. */
+  declare(
+    queue: string,
+    settings: BodyOf<typeof routes.declareQueue>,
+    query: QueryOf<typeof routes.declareQueue> = {},
+    options?: CallOptions,
+  ) {
+    const request = { params: { queue }, query, body: settings };
+    return this.transport.call(routes.declareQueue, request, options).catch(explainMissingRoute);
   }
 
   /** Checks whether Spool would accept a `put`, and changes nothing. A null `configuration` checks a `delete`. */

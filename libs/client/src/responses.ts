@@ -9,7 +9,7 @@ import { isRecord } from './json.js';
  * accepted, and payloads are not traversed.
  */
 const identifyingNames: ReadonlySet<string> = new Set(
-  `action address buckets causes complete deduplicated delivered dueAt estimated fail group id issues items leaseToken lines local lost maxAttempts name nextCursor
+  `action address buckets causes changes complete deduplicated delivered dueAt estimated fail group id issues items leaseToken lines local lost maxAttempts name nextCursor
    points queue queues releasedIds results runs secret session state status steps tasks threadId troubled username`.split(
     /\s+/,
   ),

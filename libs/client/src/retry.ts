@@ -94,6 +94,8 @@ const idempotentRoutes = new Set<Route>([
   routes.previewSchedule,
   routes.checkQueue,
   routes.checkSchedule,
+  routes.declareQueue,
+  routes.declareSchedule,
 ]);
 
 /**

@@ -1,4 +1,5 @@
 import { routes } from '@spool/contracts';
+import { explainMissingRoute } from './errors.js';
 import { conditionHeaders, type PutCondition } from './queues.js';
 import type { BodyOf, CallOptions, JsonBody, QueryOf, Transport } from './transport.js';
 
@@ -30,6 +31,17 @@ export class Schedules {
   /** Changes a part of a schedule's configuration; the settings of its task are merged. */
   patch(name: string, part: BodyOf<typeof routes.patchSchedule>, options?: CallOptions) {
     return this.transport.call(routes.patchSchedule, { params: { name }, body: part }, options);
+  }
+
+  /** Creates a schedule, or changes the settings that differ, and returns the changes. With `dryRun`, it only compares. */
+  declare(
+    name: string,
+    settings: BodyOf<typeof routes.declareSchedule>,
+    query: QueryOf<typeof routes.declareSchedule> = {},
+    options?: CallOptions,
+  ) {
+    const request = { params: { name }, query, body: settings };
+    return this.transport.call(routes.declareSchedule, request, options).catch(explainMissingRoute);
   }
 
   /** Lists schedules by name. */

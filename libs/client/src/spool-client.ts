@@ -96,7 +96,7 @@ export class SpoolClient {
    */
   async declare(declarations: Declarations, options: CallOptions = {}): Promise<void> {
     const { timeoutMs = defaultTimeoutMs, logger = silentLogger } = this.#options;
-    await applyDeclarations(this.child({ retry: false, json: 'text' }), declarations, {
+    await applyDeclarations(this.child({ retry: false }), declarations, {
       ...options,
       timeoutMs: positiveDuration('timeoutMs', fromDigits(options.timeoutMs ?? timeoutMs)),
       logger,

@@ -120,6 +120,8 @@ const everyCall: Record<string, () => Promise<unknown>> = {
   backfillSchedule: () =>
     client.schedules.backfill('nightly', { from: '2026-11-30T00:00:00Z', to: '2026-12-01T00:00:00Z' }),
   deleteSchedule: () => client.schedules.delete('nightly'),
+  declareQueue: () => client.queues.declare('orders', { maxAttempts: 3 }, { dryRun: true }),
+  declareSchedule: () => client.schedules.declare('nightly', { overlap: 'queue' }),
   checkQueue: () => client.queues.check('orders', { configuration: {} }),
   checkSchedule: () =>
     client.schedules.check('nightly', {

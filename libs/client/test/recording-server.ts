@@ -79,6 +79,7 @@ export const accept =
         [
           'items',
           'issues',
+          'changes',
           'causes',
           'steps',
           'lost',

@@ -1,8 +1,8 @@
 import { isObject } from './json.js';
 import type { QueueConfiguration, QueuePatch } from './queue.js';
 
-/** The configuration that a patch asks for. It is not validated yet. */
-export const mergeQueuePatch = (current: QueueConfiguration, patch: QueuePatch): unknown => {
+/** The configuration that a patch asks for. It is not validated yet. For a new queue, pass `{}`. */
+export const mergeQueuePatch = (current: Partial<QueueConfiguration>, patch: QueuePatch): unknown => {
   const { backoff, deadLetter, retention, limits: limitsPatch = {}, push, ...others } = patch;
   const merged = Object.entries(others).map(([name, value]): [string, unknown] => [
     name,
@@ -39,13 +39,13 @@ const mergeMembers = (current: unknown, patch: unknown, levels = maxLevels): unk
 };
 
 /** Absent headers would keep the stored ones, so `"headers": null` leaves an empty map. */
-const mergePush = (current: QueueConfiguration['push'], patch: Record<string, unknown> | null): unknown => {
+const mergePush = (current: unknown, patch: Record<string, unknown> | null): unknown => {
   const merged = mergeMembers(current, patch);
   return isObject(merged) ? { headers: {}, ...merged } : merged;
 };
 
 /** A mode without a target drops the current target, unless the patch names one. */
-const mergeDeadLetter = (current: QueueConfiguration['deadLetter'], patch: QueuePatch['deadLetter']) => {
+const mergeDeadLetter = (current: object | undefined, patch: QueuePatch['deadLetter']) => {
   if (patch === undefined || patch['mode'] === undefined || patch['mode'] === 'forward')
     return { ...current, ...patch };
   return patch;

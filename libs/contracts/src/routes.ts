@@ -3,6 +3,7 @@ import { apiKeyRoutes } from './api-key.js';
 import { auditRoutes } from './audit.js';
 import { configurationCheckRoutes } from './configuration-check.js';
 import { deadTaskRoutes } from './dead-task.js';
+import { declarationRoutes } from './declaration.js';
 import { forecastRoutes } from './forecast.js';
 import { joinRoutes } from './join.js';
 import { leaseRoutes } from './lease.js';
@@ -38,6 +39,7 @@ export const routes = {
   ...operationRoutes,
   ...scheduleRoutes,
   ...configurationCheckRoutes,
+  ...declarationRoutes,
   ...searchRoutes,
   ...savedViewRoutes,
   ...sessionRoutes,

@@ -73,6 +73,13 @@ def test_a_restart_changes_nothing_and_a_deploy_only_what_it_names(client, rest,
     )
 
 
+def test_a_declaration_can_name_a_part_of_a_stored_rate(client, rest, queue):
+    rest.patch(f"/queues/{queue}", json={"limits": {"rate": {"tasks": 5, "perMs": 1_000}}})
+    client.declare(Declarations(queues={queue: {"limits": {"rate": {"burst": 2}}}}))
+    rate = rest.get(f"/queues/{queue}").json()["limits"]["rate"]
+    assert rate == {"tasks": 5, "perMs": 1_000, "burst": 2}
+
+
 def test_a_schedule_changes_its_window_and_still_runs_beyond_it(client, rest, queue):
     late = Schedule(
         queue,

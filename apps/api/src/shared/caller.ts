@@ -132,12 +132,16 @@ export const systemAuditContext = (action: AuditAction): AuditContext => ({
   isAudited: true,
 });
 
-const checkPermission = (route: Route, caller: Caller): void => {
+const checkPermission = (route: Pick<Route, 'permission'>, caller: Caller): void => {
   if (route.permission === 'public' || route.permission === 'signed-in') return;
   if (route.permission.some((permission) => caller.permissions.has(permission))) return;
   const needed = route.permission.map((permission) => `"${permission}"`).join(' or ');
   throw new SpoolError('forbidden', `This needs the permission ${needed}.`);
 };
+
+/** Throws `forbidden` unless the caller has a permission that only some requests of a route need. */
+export const requirePermission = (caller: Caller, permission: Permission): void =>
+  checkPermission({ permission: [permission] }, caller);
 
 const queueOf = (params: unknown): string | undefined => {
   if (typeof params !== 'object' || params === null || !('queue' in params)) return undefined;

@@ -292,6 +292,12 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
     body: { from: '2026-01-01T00:00:00Z', to: '2026-01-02T00:00:00Z', dryRun: true },
   },
   deleteSchedule: { params: { name: 'nowhere' } },
+  declareQueue: { params: byQueue, query: { replace: 'true', dryRun: 'true' }, body: configuration },
+  declareSchedule: {
+    params: bySchedule,
+    query: { replace: 'true', dryRun: 'true' },
+    body: { ...schedule, specs: [{ cron: '@yearly' }] },
+  },
   checkQueue: {
     params: byQueue,
     body: { configuration, assumedQueues: [{ name: 'parked', forwardsTo: 'orders' }] },
@@ -518,6 +524,7 @@ const withOverride = async (given, action: string, more: object) => {
 /** One for each changing route, which `routes.spec.ts` checks. */
 export const preparations: Readonly<Record<string, (given: Preparation) => Promise<PreparedCall>>> = {
   putQueue: async () => ({ params: { queue: freshName('audited') }, body: {} }),
+  declareQueue: async () => ({ params: { queue: freshName('audited') }, body: {} }),
   patchQueue: async (given) => ({ params: { queue: await given.queue() }, body: { maxAttempts: 2 } }),
   pauseQueue: async (given) => ({ params: { queue: await given.queue() }, body: { reason: 'repairs' } }),
   resumeQueue: async (given) => ({ params: { queue: await given.queue() } }),
@@ -588,6 +595,10 @@ export const preparations: Readonly<Record<string, (given: Preparation) => Promi
     return { body: { action: 'restart', filter: { queue }, reason: 'repaired' } };
   },
   putSchedule: async (given) => ({
+    params: { name: freshName('audited') },
+    body: { queue: await given.queue(), task: { payload: 1 }, specs: [{ cron: '@daily' }] },
+  }),
+  declareSchedule: async (given) => ({
     params: { name: freshName('audited') },
     body: { queue: await given.queue(), task: { payload: 1 }, specs: [{ cron: '@daily' }] },
   }),

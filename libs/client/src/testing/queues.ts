@@ -1,4 +1,5 @@
 import {
+  compareQueue,
   errorHeadline,
   isLive,
   issuesOfRetentionChange,
@@ -101,6 +102,14 @@ export const queueHandlers = (store: Store): RouteHandlers => {
     patchQueue: ({ params, body }) => {
       const merged = mergeQueuePatch(store.queue(params.queue).configuration, body);
       return toQueue(store, putQueue(store, params.queue, validate(queueConfiguration, merged), body));
+    },
+    declareQueue: ({ params: { queue }, query, body }) => {
+      const stored = store.queues.get(queue)?.configuration;
+      const patch = query.replace === true ? undefined : body;
+      const declared = validate(queueConfiguration, patch ? mergeQueuePatch(stored ?? {}, patch) : body);
+      const result = compareQueue(stored, declared);
+      if (result.outcome !== 'unchanged' && query.dryRun !== true) putQueue(store, queue, declared, patch);
+      return result;
     },
     checkQueue: ({ params, body: { configuration, assumedQueues } }) => {
       if (configuration === null || assumedQueues.length > 0)

@@ -1,12 +1,15 @@
 import {
+  compareSchedule,
+  type DeclarationQuery,
+  isSameExactJson,
   issuesOfCatchUpChange,
   mergeSchedulePatch,
+  patchOfDeclaration,
   type Schedule,
   scheduleConfiguration,
   type ScheduleConfiguration,
   type SchedulePatch,
   type ScheduleRun,
-  withComparableNumbers,
 } from '@spool/contracts';
 import { issuesOfSpecs, warningsOfSpecs } from '@spool/contracts/cron';
 import { JsonText } from '../json-text.js';
@@ -27,9 +30,7 @@ const configurationOut = ({ specs, startAt, endAt, task, ...rest }: ScheduleReco
 
 const toSchedule = (schedule: ScheduleRecord): Schedule => ({
   name: schedule.name,
-  ...configurationOut(schedule.configuration),
-  paused: schedule.pause !== null,
-  note: schedule.pause?.note ?? null,
+  ...settingsOf(schedule),
   version: schedule.version,
   createdAt: isoTime(schedule.createdAtMs),
   updatedAt: isoTime(schedule.updatedAtMs),
@@ -70,12 +71,24 @@ const checkConfiguration = (
   store.queue(wanted.queue);
 };
 
-/** Creates or replaces a schedule. If the configuration omits `paused`, the schedule keeps its pause state. */
+/** Splits the pause from a configuration. If that omits `paused`, the schedule keeps its pause state. */
+const withPause = (given: ScheduleConfiguration, current: ScheduleRecord | undefined) => {
+  const before = current?.pause ?? null;
+  const { paused = before !== null, note = before?.note ?? null, ...configuration } = given;
+  return { configuration, pause: paused ? { note } : null };
+};
+
+const settingsOf = ({ configuration, pause }: Pick<ScheduleRecord, 'configuration' | 'pause'>) => ({
+  ...configurationOut(configuration),
+  paused: pause !== null,
+  note: pause?.note ?? null,
+});
+
+/** Creates or replaces a schedule. */
 const put = (store: Store, name: string, given: ScheduleConfiguration): ScheduleRecord => {
   const { nowMs } = store;
   const current = store.schedules.get(name);
-  const before = current?.pause ?? null;
-  const { paused = before !== null, note = before?.note ?? null, ...configuration } = given;
+  const { configuration, pause } = withPause(given, current);
   const nextTime = nextTimeOf(configuration);
   // A run may be due already but delayed by jitter. Keep that run if the new specs still include its time.
   const undecidedAtMs = Math.min(current?.nextAtMs ?? Infinity, nowMs + 1);
@@ -89,8 +102,8 @@ const put = (store: Store, name: string, given: ScheduleConfiguration): Schedule
     configuration,
     version: (current?.version ?? 0) + 1,
     updatedAtMs: nowMs,
-    pause: paused ? { note } : null,
-    nextAtMs: paused ? null : nextTime(isKept ? undecidedAtMs - 1 : nowMs),
+    pause,
+    nextAtMs: pause !== null ? null : nextTime(isKept ? undecidedAtMs - 1 : nowMs),
   };
   store.schedules.set(name, schedule);
   return schedule;
@@ -100,6 +113,25 @@ const merge = ({ configuration }: ScheduleRecord, patch: SchedulePatch) => {
   const current = configurationOut(configuration);
   const task = { ...current.task, payload: prepareExact(configuration.task.payload) };
   return validate(scheduleConfiguration, mergeSchedulePatch({ ...current, task }, patch));
+};
+
+const declare = (store: Store, name: string, body: SchedulePatch, { replace, dryRun }: DeclarationQuery) => {
+  const stored = store.schedules.get(name);
+  const base = replace === true ? undefined : stored;
+  const declared = base
+    ? merge(base, patchOfDeclaration(base.configuration, body))
+    : validate(scheduleConfiguration, body);
+  const isSame =
+    stored !== undefined && isSameExactJson(stored.configuration.task.payload, declared.task.payload);
+  const result = compareSchedule(
+    stored && settingsOf(stored),
+    settingsOf(withPause(declared, stored)),
+    isSame,
+  );
+  if (result.outcome === 'unchanged' || dryRun === true) return result;
+  checkConfiguration(store, name, declared, base && body);
+  put(store, name, declared);
+  return result;
 };
 
 export const scheduleHandlers = (store: Store): RouteHandlers => {
@@ -119,6 +151,7 @@ export const scheduleHandlers = (store: Store): RouteHandlers => {
       checkConfiguration(store, name, configuration, body);
       return toSchedule(put(store, name, configuration));
     },
+    declareSchedule: ({ params, body, query }) => declare(store, params.name, body, query),
     checkSchedule: ({ params, body: { configuration, assumedThreadScope } }) => {
       const { specs, queue, task } = configuration;
       const issues = [
@@ -131,8 +164,7 @@ export const scheduleHandlers = (store: Store): RouteHandlers => {
           : [{ code: 'queue_not_found' as const, path: '/queue', message: `There is no queue "${queue}".` }]),
       ];
       const stored = store.schedules.get(params.name)?.configuration.task.payload;
-      const isSame =
-        stored !== undefined && withComparableNumbers(stored) === withComparableNumbers(task.payload);
+      const isSame = stored !== undefined && isSameExactJson(stored, task.payload);
       const warnings = issues.length === 0 ? (warningsOfSpecs(specs).warnings ?? []) : [];
       return { issues, warnings, unchangedSecrets: isSame ? ['/task/payload'] : [] };
     },

@@ -2,6 +2,8 @@ import {
   defaultPriority,
   derivedIdempotencyKey,
   isLive,
+  isSameExactJson,
+  withComparableNumbers,
   type EnqueuedTask,
   type NewTask,
   type RescheduleRequest,
@@ -28,7 +30,6 @@ import {
 import { firstTokenOf } from './first-runs.js';
 import { holdsOf, lastErrorOf, toDetail, toItemResult, toSummary, toTask } from './responses.js';
 import { pageOf, Refusal, requireSupported, type RouteHandlers } from './router.js';
-import { isSameJson } from './same-json.js';
 import { isoTime, type QueueRecord, type Store, type TaskRecord } from './store.js';
 
 const supportedFields: readonly (keyof NewTask)[] = [
@@ -183,6 +184,10 @@ export const enqueue = (
   rememberOutboxKey(store, queue, fields, task.id);
   return { ...toTask(store, task), deduplicated: replaced === null ? undefined : true };
 };
+
+/** Whether two JSON texts have the same value, whatever the order of their keys is (R9). */
+const isSameJson = (left: string, right: string): boolean =>
+  isSameExactJson(withComparableNumbers(left), withComparableNumbers(right));
 
 const reschedule = (
   store: Store,

@@ -5,7 +5,7 @@ import { JsonText, SpoolClient, SpoolTimeoutError, type Declarations } from '@sp
 import { MemorySpool } from '@spool/client/testing';
 import { forAllTests, freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 
-const spool = setUpSpool({ environment: { SPOOL_PUSH_ALLOW: '127.0.0.1' } });
+const spool = setUpSpool({ environment: { SPOOL_PUSH_ALLOW: '127.0.0.1', SPOOL_REDACTED_PATHS: '/card' } });
 const endpoint = forAllTests(
   async () => {
     const server = createServer((_request, response) => response.end()).listen(0, '127.0.0.1');
@@ -109,6 +109,52 @@ describe.each([
     expect((await client.schedules.get(name)).specs).toMatchObject([{ timeZone: 'UTC' }]);
   });
 
+  it('return their changes, which a dry run does not make', async () => {
+    const { client, name, declared } = setUp();
+    const first = { backoff: { initialMs: 7_200_000 }, limits: { maxLive: null } };
+    expect(await client.queues.declare(name, first, { dryRun: true })).toEqual({
+      outcome: 'created',
+      changes: [
+        { path: '/backoff/initialMs', before: 1_000, after: 7_200_000 },
+        { path: '/backoff/maxMs', before: 3_600_000, after: 7_200_000 },
+      ],
+    });
+    await expect(client.queues.get(name)).rejects.toMatchObject({ code: 'queue_not_found' });
+    await client.declare(declared({}, { jitterMs: 5 }));
+    const settings = { queue: name, task: { payload: { b: 2, a: 3 } }, specs };
+    const payload = { path: '/task/payload', before: '(hidden)', after: '(given)' };
+    expect((await client.schedules.declare(name, settings, { dryRun: true })).changes).toEqual([payload]);
+    expect(await client.schedules.declare(name, settings, { replace: true })).toEqual({
+      outcome: 'changed',
+      changes: [{ path: '/jitterMs', before: 5, after: 0 }, payload],
+    });
+    expect(await client.schedules.get(name)).toMatchObject({ version: 2, jitterMs: 0 });
+  });
+
+  it('compare the characters of exact numbers, but not the order of keys', async () => {
+    const { client, name, declared } = setUp();
+    const versions = [];
+    for (const text of [
+      '{"a":19.90,"b":1}',
+      '{"b":1,"a":19.90}',
+      '{"a":19.9,"b":1}',
+      '{"a":19.9,"b":1,"c":null}',
+    ]) {
+      await client.declare(declared({}, { task: { payload: new JsonText(text) } }));
+      versions.push((await client.schedules.get(name)).version);
+    }
+    expect(versions).toEqual([1, 1, 2, 3]);
+  });
+
+  it("keep the parts of a task's backoff that they do not name", async () => {
+    const { client, name, declared } = setUp();
+    const all = declared({}, { task: { payload: 1, backoff: { initialMs: 5 } } });
+    await client.declare(all);
+    await client.schedules.patch(name, { task: { backoff: { initialMs: 5, factor: 9 } } });
+    await client.declare(all);
+    expect(await client.schedules.get(name)).toMatchObject({ version: 2, task: { backoff: { factor: 9 } } });
+  });
+
   it('name what is wrong, also for a queue that exists', async () => {
     const { client, name, declared } = setUp();
     await expect(client.declare(declared({}, { specs: [{ cron: '61 * * * *' }] }))).rejects.toThrow(
@@ -117,6 +163,7 @@ describe.each([
     await expect(client.declare(declared({ maxAtempts: 1 }))).rejects.toMatchObject({
       code: 'validation_failed',
     });
+    await expect(client.declare(declared({ limits: { maxLife: null } }))).rejects.toThrow('maxLife');
     await expect(client.declare({ queue: {} })).rejects.toThrow('but no "queue"');
     await expect(client.declare({ queues: [name] })).rejects.toThrow('by name');
   });
@@ -132,6 +179,54 @@ describe('Declarations', () => {
       return (await client.queues.get(name)).version;
     };
     expect([await versionWith('a'), await versionWith('a'), await versionWith('b')]).toEqual([1, 1, 2]);
+  });
+
+  it('audit only what they change, also with a redacted value', async () => {
+    const [client, name] = [makeClient(), freshName('audited')];
+    for (const [maxAttempts, card] of [
+      [1, 'a'],
+      [1, 'a'],
+      [1, '[redacted]'],
+      [2, 'b'],
+      [2, 'b'],
+    ])
+      await client.declare({
+        queues: { [name]: { maxAttempts } },
+        schedules: { [name]: { queue: name, task: { payload: { card } }, specs } },
+      });
+    const { items } = await client.audit.list({ target: `queue:${name}` });
+    expect(items.map(({ action }) => action)).toEqual([
+      'schedule.patch',
+      'queue.patch',
+      'schedule.put',
+      'queue.put',
+    ]);
+  });
+
+  it('need no right to change a push or a shared thread that stays as it is', async () => {
+    const [client, name] = [makeClient(), freshName('team')];
+    const all = {
+      queues: { [name]: { push: { url: endpoint().url } } },
+      schedules: { [name]: { queue: name, task: { payload: 1, threadId: 't' }, specs } },
+    };
+    await client.declare(all);
+    const request = { name, scopes: ['admin', 'read'], queues: [name], sharesThreads: false };
+    const team = client.child({ apiKey: (await client.apiKeys.create(request)).key });
+    await team.declare(all);
+    expect([await team.queues.get(name), await team.schedules.get(name)]).toMatchObject([
+      { version: 1 },
+      { version: 1 },
+    ]);
+    await expect(team.schedules.declare(name, { jitterMs: 1 })).rejects.toMatchObject({ code: 'forbidden' });
+  });
+
+  it('ask for an upgrade if the server lacks their route', async () => {
+    const client = makeClient().child({
+      fetch: (url, request) => fetch(new Request(url).url.replace('/declaration', '/missing'), request),
+    });
+    await expect(client.declare({ queues: { any: {} } })).rejects.toThrow(
+      'Upgrade every replica of the server first',
+    );
   });
 
   it('name the scopes that the key lacks', async () => {

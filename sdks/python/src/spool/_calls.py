@@ -88,12 +88,10 @@ async def restart_dead_task(producer: Producer, task_id: str) -> str:
 async def put_schedule(producer: Producer, schedule: Schedule) -> None:
     body = encode_schedule(schedule, producer.codec)
     path = f"schedules/{_checks.schedule(schedule.name)}"
-    await write_schedule(producer, Call(path, body, lambda r: r.get("name", str), "PUT"), body)
+    await write_schedule(producer, path, Call(path, body, lambda r: r.get("name", str), "PUT"))
 
 
-async def write_schedule(
-    producer: Producer, call: Call[object], settings: Mapping[str, object]
-) -> None:
+async def write_schedule(producer: Producer, path: str, call: Call[object]) -> None:
     """Spool refuses a changed window beside `catchUpBeyondWindow`, which may be from a response.
 
     A `Schedule` means both, and says so with a patch that has only the two.
@@ -101,11 +99,12 @@ async def write_schedule(
     try:
         await producer.repeat(call)
     except SpoolError as failure:
+        settings = call.body if isinstance(call.body, dict) else {}
         pair = {name: settings.get(name) for name in ("catchUpWindowMs", "catchUpBeyondWindow")}
         is_refused = failure.code == "validation_failed" and "/catchUpBeyondWindow" in str(failure)
         if not is_refused or not all(pair.values()):
             raise
-        await producer.repeat(Call(call.path, pair, lambda _: None, "PATCH"))
+        await producer.repeat(Call(path, pair, lambda _: None, "PATCH"))
         await producer.repeat(call)
 
 

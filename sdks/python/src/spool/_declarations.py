@@ -1,18 +1,20 @@
 """Queues and schedules that an application declares in its code."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from graphlib import CycleError, TopologicalSorter
 
 from . import _checks
 from ._calls import write_schedule
-from ._codec import JsonCodec
 from ._endpoint import Call
 from ._errors import SpoolError
-from ._json import Fields, write_parsed
 from ._producer import Producer
-from ._queue_settings import QueueSettings, encode_patch, encode_whole
+from ._queue_settings import QueueSettings, encode_patch
 from ._schedule import Schedule, encode_schedule
+
+_TOO_OLD = (
+    "This Spool is too old to compare declarations. Upgrade every replica of the server first."
+)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -21,9 +23,6 @@ class Declarations:
 
     If a queue forwards its dead tasks, name the target queue in the same declarations. To leave the
     target queue's settings unchanged, declare it with `{}`.
-
-    A declaration must be complete enough to create the queue, even if the queue already exists. For
-    example, a rate limit needs `tasks` and `perMs`, even if you only want to change its `burst`.
     """
 
     queues: Mapping[str, QueueSettings] = field(default_factory=dict)
@@ -46,12 +45,12 @@ class Declarations:
 
 async def apply(producer: Producer, declared: Declarations) -> None:
     for queue in _targets_first(_checks.instance("declarations", declared, Declarations).queues):
-        settings = declared.queues[queue]
-        name = _checks.queue(queue)
-        await _ensure(producer, "queue", name, encode_whole(settings), encode_patch(settings))
+        await _declare(
+            producer, "queue", _checks.queue(queue), encode_patch(declared.queues[queue])
+        )
     for schedule in declared.schedules:
         body = encode_schedule(schedule, producer.codec)
-        await _ensure(producer, "schedule", _checks.schedule(schedule.name), body, body)
+        await _declare(producer, "schedule", _checks.schedule(schedule.name), body)
 
 
 def _targets_first(queues: Mapping[str, QueueSettings]) -> list[str]:
@@ -69,67 +68,18 @@ def _targets_first(queues: Mapping[str, QueueSettings]) -> list[str]:
         raise ValueError(f"deadLetter leads in a circle: {', '.join(error.args[1])}.") from None
 
 
-async def _ensure(producer: Producer, kind: str, name: str, whole: object, patch: object) -> None:
+async def _declare(producer: Producer, kind: str, name: str, settings: object) -> None:
     path = f"{kind}s/{name}"
+    call: Call[object] = Call(
+        f"{path}/declaration", settings, lambda r: r.get("outcome", str), "PUT"
+    )
     try:
-        # Every start tries both calls, so that a missing scope shows before a change needs it.
-        is_new = await _create(producer, path, whole)
-        stored = await producer.repeat(Call(path, None, lambda r: r.members, "GET"))
-        changes = [] if is_new else list(_differences(_plain(patch), _plain(stored)))
-        if changes and not await _only_hidden(producer, path, whole, changes):
-            await _patch(producer, path, patch)
+        # Unlike a `Schedule`, the settings of a queue may be a response that is sent back.
+        if kind == "schedule":
+            await write_schedule(producer, path, call)
+        else:
+            await producer.repeat(call)
     except SpoolError as failure:
-        message = f"Cannot declare the {kind} {name}. {failure}"
+        cause = _TOO_OLD if failure.code == "not_found" else failure
+        message = f"Cannot declare the {kind} {name}. {cause}"
         raise SpoolError(failure.code, message, status=failure.status) from failure.__cause__
-
-
-async def _patch(producer: Producer, path: str, patch: object) -> None:
-    """Unlike a `Schedule`, the dict of a queue may be a response that is sent back."""
-    call: Call[object] = Call(path, patch, lambda _: None, "PATCH")
-    await (
-        write_schedule(producer, call, patch) if isinstance(patch, dict) else producer.repeat(call)
-    )
-
-
-async def _create(producer: Producer, path: str, whole: object) -> bool:
-    try:
-        return await producer.repeat(
-            Call(path, whole, lambda _: True, "PUT", {"If-None-Match": "*"})
-        )
-    except SpoolError as failure:
-        if failure.code != "precondition_failed":
-            raise
-        return False
-
-
-async def _only_hidden(producer: Producer, path: str, whole: object, changes: list[str]) -> bool:
-    """Secrets and redacted payloads always look changed, so Spool has to compare them."""
-    if not all(change.startswith(("/push/", "/task/payload")) for change in changes):
-        return False
-    checked: Fields = await producer.repeat(
-        Call(f"{path}/check", {"configuration": whole}, lambda r: r)
-    )
-    return set(changes) <= set(checked.find("unchangedSecrets", list) or ())
-
-
-_TURNED_OFF_BY = {
-    "deadMs": "keepDead",
-    "catchUp": "catchUpBeyondWindow",
-    "catchUpWindowMs": "catchUpBeyondWindow",
-}
-"""A declaration that names a key of this map turns off its value, unless it names both."""
-
-
-def _differences(wanted: object, stored: object, path: str = "") -> Iterator[str]:
-    if isinstance(wanted, dict) and isinstance(stored, dict) and path != "/task/payload":
-        implied = {off: False for name, off in _TURNED_OFF_BY.items() if name in wanted}
-        for name, value in (implied | wanted).items():
-            # Spool's responses leave out some settings that are false.
-            absent = False if value is False else None
-            yield from _differences(value, stored.get(name, absent), f"{path}/{name}")
-    elif wanted != ((stored or []) if path == "/task/tags" else stored):
-        yield path
-
-
-def _plain(value: object) -> object:
-    return JsonCodec().decode(write_parsed(value), object)

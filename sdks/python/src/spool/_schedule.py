@@ -82,17 +82,13 @@ class Schedule:
 def encode_schedule(schedule: Schedule, codec: Codec) -> dict[str, object]:
     task = encode_task(_checks.instance("A schedule", schedule, Schedule).task, codec)
     task.pop("traceparent", None)
-    if schedule.task.tags:
-        task["tags"] = list(dict.fromkeys(schedule.task.tags))
     return _settings(schedule) | {"task": task}
 
 
 def _settings(schedule: Schedule) -> dict[str, object]:
-    """Specs and times are written as Spool returns them, so that the two can be compared."""
-
     def time(name: str) -> str | None:
         value = getattr(schedule, name)
-        return None if value is None else _checks.time(name, value).replace("+00:00", "Z")
+        return None if value is None else _checks.time(name, value)
 
     def millis(name: str) -> int | None:
         value = getattr(schedule, name)

@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
   type ConfigurationCheck,
+  givenValue,
   hiddenValue,
   maskPath,
   type QueueConfiguration,
@@ -13,6 +14,7 @@ import { newSigningSecret, rotated } from '../../outbound/signature.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversEveryQueue, mayCompareSecrets } from '../../shared/caller.js';
 import { type Keyring, UnreadableSecret } from '../../shared/keyring.js';
+import { Refusals } from '../../shared/refusals.js';
 import { type RequestIssue, SpoolError, validationFailed } from '../../shared/spool-error.js';
 import {
   type PushAddress,
@@ -274,6 +276,37 @@ export const checkPush = async (
   }
   const warning = `Only an admin of every queue may compare or change push secrets. Send "${hiddenValue}" to keep a stored secret.`;
   return { warnings: givenPartsOf(given.push).length > 0 ? [warning] : [], unchangedSecrets: [] };
+};
+
+/**
+ * Returns the push settings of a request as a comparison shows them. A secret appears as in a response if it is known to
+ * be unchanged, and otherwise as `givenValue`.
+ */
+export const maskedPush = async (
+  sql: Sql,
+  keyring: Keyring,
+  change: QueueChange,
+): Promise<QueuePushRequest | null> => {
+  if (change.given.push === null) return null;
+  const { secret, ...push } = change.given.push;
+  const present = change.current?.configuration.push ?? null;
+  const checked = await new Refusals().of('', () => checkPush(sql, keyring, change));
+  const isKept = (path: string): boolean => checked?.unchangedSecrets.includes(`/push/${path}`) === true;
+  const masked = (value: string): string => (value === hiddenValue ? value : givenValue);
+  const url = Object.assign(new URL(push.url), { hash: '' });
+  if (url.username !== '' || url.password !== '')
+    Object.assign(url, { username: masked(url.username), password: '' });
+  url.pathname = maskPath(url.pathname, givenValue);
+  if (url.search !== '') url.search = masked(url.search.slice(1));
+  const headers = Object.entries(push.headers ?? present?.headers ?? {});
+  return {
+    ...push,
+    ...(isGiven(secret) && !isKept('secret') && { secret: givenValue }),
+    url: present !== null && isKept('url') ? present.url : url.href,
+    headers: Object.fromEntries(
+      headers.map(([name, value]) => [name, isKept(`headers/${name}`) ? hiddenValue : masked(value)]),
+    ),
+  };
 };
 
 /**

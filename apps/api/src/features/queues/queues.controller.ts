@@ -31,6 +31,11 @@ export class QueuesController {
     return queue;
   }
 
+  @Serves(routes.declareQueue)
+  declare({ params, body, query, audit }: Call<typeof routes.declareQueue>) {
+    return this.queues.declare(params.queue, body, query, audit);
+  }
+
   @Serves(routes.checkQueue)
   check({ params, body, caller }: Call<typeof routes.checkQueue>) {
     return this.checks.check(params.queue, body, caller);

@@ -1,5 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import {
+  compareQueue,
+  type DeclarationQuery,
+  type DeclarationResult,
   mergeQueuePatch,
   type Page,
   type Queue,
@@ -20,7 +23,7 @@ import { Database, UnknownOutcome } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { checkPrecondition, type Precondition } from '../../http/responses.js';
 import { validate } from '../../http/serves.js';
-import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
+import { type AuditContext, type Caller, coversQueue, requirePermission } from '../../shared/caller.js';
 import { Cursors, queueNameValue } from '../../shared/cursor.js';
 import { Keyring } from '../../shared/keyring.js';
 import { queueNotFound } from '../../shared/spool-error.js';
@@ -51,7 +54,7 @@ import {
 import { removeRecentAttempts } from '../../store/monitoring/recent-attempts.js';
 import { deleteHoldsOfScope } from '../../store/threads/thread-holds.js';
 import { findTypesWithoutWorker } from '../../store/monitoring/overrides/unhandled-types.js';
-import { checkPushUrl, separateSecrets } from './push-settings.js';
+import { checkPushUrl, maskedPush, separateSecrets } from './push-settings.js';
 import { QueueCountsService } from './queue-counts.service.js';
 import {
   checkEmpty,
@@ -64,6 +67,16 @@ import {
   targetOf,
 } from './queue-rules.js';
 import { removeSlowQueue } from '../../store/bookmarks/slow-queues.js';
+
+interface StoredChange {
+  readonly name: string;
+  /** The queues that {@link lockForChange} has locked. */
+  readonly queues: readonly QueueRecord[];
+  readonly given: QueueConfiguration;
+  /** The patch that led to `given`, if there is one. */
+  readonly patch?: QueuePatch | undefined;
+  readonly audit: AuditContext;
+}
 
 /** Configures, pauses, lists and deletes queues. */
 @Injectable()
@@ -90,16 +103,7 @@ export class QueuesService {
       const queues = await lockForChange(sql, name, given);
       const current = queues.find((queue) => queue.name === name) ?? null;
       checkPrecondition(precondition, { noun: 'queue', version: current?.version ?? null });
-      checkForwarding(name, given, queues, audit.caller);
-      checkRetention(current, given);
-      const change = { current, given, caller: audit.caller };
-      const { configuration, audited, storeSecrets } = await separateSecrets(sql, this.keyring, change);
-      if (current === null) await insertQueue(sql, name, configuration);
-      else await replaceConfiguration(sql, current, configuration);
-      recordConfiguration(sql, audit, name, { before: current?.configuration ?? null, after: audited });
-      const stored = await readAgain(sql, name);
-      storeSecrets(stored.id);
-      return { record: stored, isNew: current === null };
+      return { record: await this.store(sql, { name, queues, given, audit }), isNew: current === null };
     });
     this.notifyOfPush(record);
     return { queue: await this.toChangedResponse(record), isNew };
@@ -117,24 +121,62 @@ export class QueuesService {
       const queues = await lockForChange(sql, name, patch);
       const current = findIn(queues, name);
       checkPrecondition(precondition, { noun: 'queue', version: current.version });
-      const change = {
-        current,
-        given: mergeConfiguration(current.configuration, patch),
-        caller: audit.caller,
-      };
-      checkRetention(current, change.given, patch);
-      const { configuration, audited, storeSecrets } = await separateSecrets(sql, this.keyring, change);
-      // An unchanged forwarding target needs no check, because a queue cannot be deleted while another queue forwards
-      // to it.
-      if (targetOf(configuration) !== targetOf(current.configuration))
-        checkForwarding(name, configuration, queues, audit.caller);
-      await replaceConfiguration(sql, current, configuration);
-      recordConfiguration(sql, audit, name, { before: current.configuration, after: audited });
-      storeSecrets(current.id);
-      return await readAgain(sql, name);
+      const given = mergeConfiguration(current.configuration, patch);
+      return await this.store(sql, { name, queues, given, patch, audit });
     });
     this.notifyOfPush(record);
     return await this.toChangedResponse(record);
+  }
+
+  /** Creates a queue, or changes it if a declared setting differs. Throws the errors of {@link put}, and `forbidden`. */
+  async declare(
+    name: string,
+    declared: QueuePatch,
+    { replace, dryRun }: DeclarationQuery,
+    audit: AuditContext,
+  ): Promise<DeclarationResult> {
+    const patch = replace === true ? undefined : declared;
+    const compare = async (sql: Sql, current: QueueRecord | null) => {
+      const given = patch
+        ? mergeConfiguration(current?.configuration ?? {}, patch)
+        : validate(queueConfiguration, declared);
+      const push = await maskedPush(sql, this.keyring, { current, given, caller: audit.caller });
+      return { given, result: compareQueue(current?.configuration, { ...given, push }) };
+    };
+    if (dryRun === true)
+      return (await this.database.read(async (sql) => await compare(sql, await findQueue(sql, name)))).result;
+    requirePermission(audit.caller, 'admin');
+    // The lookup must precede the transaction, but its refusal counts only if a setting differs.
+    const urlCheck = this.checkNewUrl(name, declared.push?.['url'], audit.caller);
+    await Promise.allSettled([urlCheck]);
+    const result = await writeOnce(this.database, audit, async (sql) => {
+      const queues = await lockForChange(sql, name, declared);
+      const current = queues.find((queue) => queue.name === name) ?? null;
+      const { given, result: compared } = await compare(sql, current);
+      if (compared.outcome === 'unchanged') return compared;
+      await urlCheck;
+      const action = current && patch ? 'queue.patch' : 'queue.put';
+      await this.store(sql, { name, queues, given, patch, audit: { ...audit, action, isAudited: true } });
+      return compared;
+    });
+    if (result.outcome !== 'unchanged') this.notifier.notifyPush();
+    return result;
+  }
+
+  private async store(sql: Sql, { name, queues, given, patch, audit }: StoredChange): Promise<QueueRecord> {
+    const current = queues.find((queue) => queue.name === name) ?? null;
+    // A patch that keeps the forwarding target has not locked it. A queue cannot be deleted while another forwards to it.
+    if (patch === undefined || current === null || targetOf(given) !== targetOf(current.configuration))
+      checkForwarding(name, given, queues, audit.caller);
+    checkRetention(current, given, patch);
+    const change = { current, given, caller: audit.caller };
+    const { configuration, audited, storeSecrets } = await separateSecrets(sql, this.keyring, change);
+    if (current === null) await insertQueue(sql, name, configuration);
+    else await replaceConfiguration(sql, current, configuration);
+    recordConfiguration(sql, audit, name, { before: current?.configuration ?? null, after: audited });
+    const stored = await readAgain(sql, name);
+    storeSecrets(stored.id);
+    return stored;
   }
 
   /**
@@ -363,5 +405,7 @@ const recordConfiguration = (
 ): void => recordAudit(sql, audit, { target: { type: 'queue', id: name }, queue: name, ...states });
 
 /** Merges a patch into a configuration, including nested settings, and validates the result. Throws `validation_failed`. */
-export const mergeConfiguration = (current: QueueConfiguration, patch: QueuePatch): QueueConfiguration =>
-  validate(queueConfiguration, mergeQueuePatch(current, patch));
+export const mergeConfiguration = (
+  current: Partial<QueueConfiguration>,
+  patch: QueuePatch,
+): QueueConfiguration => validate(queueConfiguration, mergeQueuePatch(current, patch));

@@ -28,6 +28,11 @@ export class SchedulesController {
     return schedule;
   }
 
+  @Serves(routes.declareSchedule)
+  declare({ params, body, query, audit }: Call<typeof routes.declareSchedule>) {
+    return this.schedules.declare(params.name, body, query, audit);
+  }
+
   @Serves(routes.checkSchedule)
   check({ params, body, caller }: Call<typeof routes.checkSchedule>) {
     return this.schedules.check(params.name, body, caller);

@@ -1,11 +1,15 @@
-import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
 import {
+  compareSchedule,
   type ConfigurationCheck,
+  type DeclarationQuery,
+  type DeclarationResult,
+  isSameExactJson,
   issuesOfCatchUpChange,
   limits,
   mergeSchedulePatch,
   type Page,
+  patchOfDeclaration,
   type PreviewRequest,
   type QueueConfiguration,
   type Schedule,
@@ -31,6 +35,7 @@ import {
   type Caller,
   coversQueue,
   mayCompareSecrets,
+  requirePermission,
   requireSharedThreads,
   mayRead,
 } from '../../shared/caller.js';
@@ -135,6 +140,73 @@ export class SchedulesService {
     return toScheduleResponse(changed);
   }
 
+  /** Creates a schedule, or changes it if a declared setting differs. Throws the errors of {@link put}. */
+  async declare(
+    name: string,
+    declared: SchedulePatch,
+    { replace, dryRun }: DeclarationQuery,
+    audit: AuditContext,
+  ): Promise<DeclarationResult> {
+    const { caller } = audit;
+    const compare = async (sql: Sql, record: ScheduleRecord | null) => {
+      const found = record && (await wholeOf(sql, record));
+      const before = found !== null && coversQueue(caller, found.queue) ? found : null;
+      const base = replace === true ? null : before;
+      const patch = base ? patchOfDeclaration(base.record.configuration, declared) : undefined;
+      const configuration =
+        base && patch ? mergeSchedule(base, patch) : validate(scheduleConfiguration, declared);
+      const { queue, paused, note, ...settings } = configuration;
+      const isSamePayload =
+        before !== null &&
+        (declared.task?.['payload'] === undefined ||
+          (await this.isKnownAs(settings.task.payload, before, caller)));
+      const after = settingsOut(queue, {
+        configuration: settings,
+        ...pauseAfter({ paused, note }, before?.record ?? null),
+      });
+      const result = compareSchedule(
+        before ? settingsOut(before.queue, before.record) : undefined,
+        after,
+        isSamePayload,
+      );
+      return { found, before, patch, configuration, result };
+    };
+    if (dryRun === true)
+      return (
+        await this.database.readSnapshot(async (sql) => await compare(sql, await findSchedule(sql, name)))
+      ).result;
+    requirePermission(caller, 'admin');
+    return await writeOnce(this.database, audit, async (sql) => {
+      const { found, before, patch, configuration, result } = await compare(
+        sql,
+        await lockSchedule(sql, name),
+      );
+      if (result.outcome === 'unchanged') return result;
+      requireSpecs(configuration, before?.record ?? null);
+      requireCatchUp(configuration, before?.record ?? null, patch);
+      const queue = await lockVisibleQueue(sql, configuration, caller);
+      requireCovered(found, caller);
+      const action = patch ? 'schedule.patch' : 'schedule.put';
+      await this.store(sql, {
+        name,
+        before,
+        configuration,
+        queue,
+        audit: { ...audit, action, isAudited: true },
+      });
+      return result;
+    });
+  }
+
+  /** Whether the caller may learn that a payload is the stored one. Anybody may compare it with the redacted payload. */
+  private async isKnownAs(given: string, { payload }: WholeSchedule, caller: Caller): Promise<boolean> {
+    if (!mayCompareSecrets(caller)) return isSameExactJson(given, this.redaction.redact(payload));
+    return isSameExactJson(
+      (await new Refusals().of('', () => this.restorePayload(given, payload))) ?? given,
+      payload,
+    );
+  }
+
   /** Dry-runs a {@link put}, and reports why it would be refused. Only reads, and takes no locks. */
   async check(name: string, request: ScheduleCheckRequest, caller: Caller): Promise<ConfigurationCheck> {
     const { configuration, assumedThreadScope } = request;
@@ -165,7 +237,7 @@ export class SchedulesService {
       const payload = await refusals.of('/task/payload', () =>
         this.restorePayload(configuration.task.payload, stored),
       );
-      isPayloadKept = before !== null && payload !== undefined && isSamePayload(payload, stored);
+      isPayloadKept = before !== null && payload !== undefined && isSameExactJson(payload, stored);
     }
     return {
       issues: refusals.issues,
@@ -197,10 +269,10 @@ export class SchedulesService {
     recordAudit(sql, audit, {
       target: { type: 'schedule', id: name },
       queue: queue.name,
-      before: before === null ? null : auditedOf(before.queue, before.record),
+      before: before === null ? null : settingsOut(before.queue, before.record),
       after: {
-        ...auditedOf(queue.name, { ...pause, configuration: stored }),
-        ...(before !== null && !isSamePayload(payload, original) && { payloadChanged: true }),
+        ...settingsOut(queue.name, { ...pause, configuration: stored }),
+        ...(before !== null && !isSameExactJson(payload, original) && { payloadChanged: true }),
       },
     });
   }
@@ -268,7 +340,7 @@ export class SchedulesService {
       recordAudit(sql, audit, {
         target: { type: 'schedule', id: name },
         queue,
-        before: auditedOf(queue, record),
+        before: settingsOut(queue, record),
         after: null,
       });
     });
@@ -461,10 +533,7 @@ const configurationOut = ({ specs, startAt, endAt, ...rest }: StoredScheduleConf
   endAt: isoTimeOrNull(endAt),
 });
 
-const isSamePayload = (left: string, right: string): boolean =>
-  isDeepStrictEqual(parseExact(left), parseExact(right));
-
-const auditedOf = (
+const settingsOut = (
   queue: string,
   { configuration, isPaused, note }: SchedulePause & Pick<ScheduleRecord, 'configuration'>,
 ) => ({ queue, ...configurationOut(configuration), paused: isPaused, note });

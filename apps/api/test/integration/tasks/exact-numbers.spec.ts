@@ -85,7 +85,7 @@ describe('The header Spool-Numbers', () => {
       .filter(({ requestBody }) => requestBody?.description?.includes('Spool-Numbers'))
       .map(({ operationId }) => String(operationId));
     expect(names.toSorted().join(' ')).toBe(
-      'checkSchedule completeTask completeTasks enqueueBatch enqueueTask exchange keepaliveTask keepaliveTasks patchSchedule putSchedule restartDeadTasks testPush',
+      'checkSchedule completeTask completeTasks declareSchedule enqueueBatch enqueueTask exchange keepaliveTask keepaliveTasks patchSchedule putSchedule restartDeadTasks testPush',
     );
   });
 });

@@ -1,8 +1,8 @@
 import { SpoolProblem } from '@spool/client';
-import type { ConfigurationCheck } from '@spool/contracts';
+import type { ConfigurationCheck, DeclarationQuery, DeclarationResult } from '@spool/contracts';
 import { whenAllowed, type CommandContext } from '../../context.js';
 import { CommandError, exitCodes } from '../../errors.js';
-import type { Describe } from './changes.js';
+import type { Describe, SettingChange } from './changes.js';
 
 export const unchanged = 'Nothing was changed.';
 
@@ -19,13 +19,24 @@ const partsOf = (pointer: string): string[] =>
     .slice(1)
     .map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'));
 
-/** Has Spool check the changes of a file, and collects the issues and warnings. */
+/** Has Spool find and check the changes of a file, and collects the issues and warnings. */
 export class ApplyCheck {
   readonly issues: string[] = [];
   readonly #warnings = new Set<string>();
   #isForbidden = false;
 
   constructor(private readonly context: CommandContext) {}
+
+  /** Returns the settings that differ. Those of a newer Spool, at the `unknown` paths, are no reason for a change. */
+  async compare(
+    unknown: readonly string[],
+    declare: (query: DeclarationQuery) => Promise<DeclarationResult>,
+  ): Promise<SettingChange[]> {
+    const { changes } = await whenAllowed(this.context, () => declare({ replace: true, dryRun: true }));
+    return changes
+      .map(({ path, before, after }) => ({ name: partsOf(path).join('.'), before, after }))
+      .filter(({ name }) => !unknown.some((path) => `${name}.`.startsWith(`${path}.`)));
+  }
 
   /** Makes the call of one check and keeps its issues. */
   async ask(describe: Describe, call: () => Promise<ConfigurationCheck>): Promise<ConfigurationCheck> {

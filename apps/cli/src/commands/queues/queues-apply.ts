@@ -1,13 +1,8 @@
 import {
-  hiddenValue,
-  isObject,
-  maskPath,
   type Queue,
   queueConfiguration,
   type QueueConfiguration,
   queueName,
-  type QueuePush,
-  type QueuePushRequest,
   settingsOfQueue,
   splitUnknown,
   withShortRetention,
@@ -15,7 +10,7 @@ import {
 import type { CommandContext } from '../../context.js';
 import type { ApplyCheck } from '../apply/apply-check.js';
 import type { ApplyFile, Entry } from '../apply/apply-file.js';
-import { differs, givenValue, type SettingChange, type Step } from '../apply/changes.js';
+import type { Step } from '../apply/changes.js';
 import { issuesOfUnknown, unknownOfQueue } from '../apply/later-settings.js';
 
 type WantedQueue = Entry<QueueConfiguration>;
@@ -28,56 +23,6 @@ export const configurationOf = (queue: Queue): QueueConfiguration => {
   const { known } = splitUnknown(queueConfiguration, settingsOfQueue(queue));
   return queueConfiguration.safeParse(known).data ?? (known as QueueConfiguration);
 };
-
-const withoutSecrets = (
-  { secret = hiddenValue, ...push }: QueuePushRequest,
-  present: QueuePush | null,
-  unchanged: readonly string[],
-): QueuePushRequest => {
-  const shown = (value: string): string => (value === hiddenValue ? value : givenValue);
-  const url = new URL(push.url);
-  url.hash = '';
-  if (url.username !== '' || url.password !== '')
-    Object.assign(url, { username: shown(url.username), password: '' });
-  url.pathname = maskPath(url.pathname, givenValue);
-  if (url.search !== '') url.search = shown(url.search.slice(1));
-  const headers = Object.entries(push.headers ?? present?.headers ?? {});
-  return {
-    ...push,
-    ...(secret === hiddenValue || unchanged.includes('/push/secret') ? {} : { secret: givenValue }),
-    url: present !== null && unchanged.includes('/push/url') ? present.url : url.href,
-    headers: Object.fromEntries(
-      headers.map(([name, value]) => [
-        name,
-        unchanged.includes(`/push/headers/${name}`) ? hiddenValue : shown(value),
-      ]),
-    ),
-  };
-};
-
-const changesAt = (path: readonly string[], before: unknown, after: unknown): SettingChange[] => {
-  if (!isObject(before) || !isObject(after))
-    return differs({ before, after }) ? [{ name: path.join('.'), before, after }] : [];
-  const names = new Set([...Object.keys(before), ...Object.keys(after)]);
-  return [...names].flatMap((name) => changesAt([...path, name], before[name], after[name]));
-};
-
-const settingChanges = (
-  present: Queue,
-  wanted: QueueConfiguration,
-  unchangedSecrets: readonly string[] = [],
-): SettingChange[] =>
-  changesAt([], configurationOf(present), {
-    ...wanted,
-    push: wanted.push && withoutSecrets(wanted.push, present.push, unchangedSecrets),
-  });
-
-/** The settings of a new queue that differ from their defaults. */
-const newSettingsOf = (wanted: QueueConfiguration): SettingChange[] =>
-  changesAt([], queueConfiguration.parse({}), {
-    ...wanted,
-    push: wanted.push && withoutSecrets(wanted.push, null, []),
-  }).map(({ name, after }) => ({ name, before: undefined, after }));
 
 /** A push without `headers` keeps the stored ones, unlike every other setting that a file lacks. */
 const keptHeadersOf = ({ push }: QueueConfiguration, present: Queue | undefined): string[] =>
@@ -146,22 +91,25 @@ export class QueueApply {
           `These stored headers are kept and still sent: ${kept.join(', ')}. To remove them, write headers: {}.`,
         ),
       );
-    if (present !== undefined && settingChanges(present, wanted).length === 0) return [];
+    const configuration = withShortRetention(wanted);
+    const unknown = present === undefined ? [] : unknownOfQueue(present);
+    const compare = () => check.compare(unknown, (query) => queues.declare(name, configuration, query));
+    const changes = present && (await compare());
+    if (changes?.length === 0) return [];
     const assumedQueues = this.#assume(
       chainOf(name, this.result).filter((target) => this.result.has(target)),
     );
-    const { warnings, unchangedSecrets } = await check.ask(describe, () =>
-      queues.check(name, { configuration: withShortRetention(wanted), assumedQueues }),
+    const { issues, warnings } = await check.ask(describe, () =>
+      queues.check(name, { configuration, assumedQueues }),
     );
     for (const warning of warnings) check.warn(describe([], warning));
-    const settings =
-      present === undefined ? newSettingsOf(wanted) : settingChanges(present, wanted, unchangedSecrets);
-    if (present !== undefined && settings.length === 0) return [];
+    check.issues.push(...issuesOfUnknown(unknown, describe));
+    if (issues.length > 0) return [];
+    const settings = changes ?? (await compare()).map((change) => ({ ...change, before: undefined }));
     // The queue is as the difference showed it, or the call is refused.
     const condition =
       present === undefined ? { onlyCreate: true as const } : { onlyVersion: present.version };
-    if (present !== undefined) check.issues.push(...issuesOfUnknown(unknownOfQueue(present), describe));
-    const run = () => queues.put(name, withShortRetention(wanted), { condition });
+    const run = () => queues.put(name, configuration, { condition });
     return [{ kind: 'queue', name, change: present === undefined ? 'create' : 'replace', settings, run }];
   }
 

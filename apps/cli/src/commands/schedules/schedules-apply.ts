@@ -8,7 +8,13 @@ import type { CommandContext } from '../../context.js';
 import type { ApplyCheck } from '../apply/apply-check.js';
 import type { Step } from '../apply/changes.js';
 import { issuesOfUnknown, unknownOfSchedule } from '../apply/later-settings.js';
-import { changesBetween, hasRedactedValue, isNoteIgnored, type WantedSchedule } from './schedules-file.js';
+import {
+  changedSettingsOf,
+  hasRedactedValue,
+  isNoteIgnored,
+  newSettingsOf,
+  type WantedSchedule,
+} from './schedules-file.js';
 
 /** The schedules of a file beside those of Spool. */
 export class ScheduleApply {
@@ -26,29 +32,22 @@ export class ScheduleApply {
 
   /** Has every change checked, and prints warnings. */
   async plan(wanted: readonly WantedSchedule[], prune: boolean): Promise<Step[]> {
-    const compared: WantedSchedule[] = [];
-    for (const schedule of wanted) compared.push(await this.#checkOne(schedule));
-    const byName = new Map(wanted.map((schedule) => [schedule.name, schedule]));
-    for (const { name, queue } of prune ? [] : this.current)
-      if (!byName.has(name) && !this.queues.has(queue))
+    const steps: Step[] = [];
+    for (const schedule of wanted) steps.push(...(await this.#planPut(schedule)));
+    const names = new Set(wanted.map(({ name }) => name));
+    for (const { name, queue } of this.current.filter((schedule) => !names.has(schedule.name))) {
+      const run = () => this.context.client.schedules.delete(name);
+      if (prune) steps.push({ kind: 'schedule', name, change: 'delete', settings: [], run });
+      else if (!this.queues.has(queue))
         this.check.issues.push(
           `--prune cannot delete queue ${queue}, which has the schedule ${name}: add it to the file.`,
         );
-    const changes = changesBetween(compared, this.current, { prune });
-    for (const { name } of changes) {
-      const [present, schedule] = [this.#present.get(name), byName.get(name)];
-      if (present !== undefined && schedule !== undefined)
-        this.check.issues.push(...issuesOfUnknown(unknownOfSchedule(present), schedule.describe));
     }
-    return changes.map((change) => ({
-      ...change,
-      kind: 'schedule',
-      run: () => this.#applyOne(change.name, byName.get(change.name)),
-    }));
+    return steps;
   }
 
-  /** Returns the schedule to compare: a payload that stays as it is has its redacted values as Spool shows them. */
-  async #checkOne(schedule: WantedSchedule): Promise<WantedSchedule> {
+  async #planPut(schedule: WantedSchedule): Promise<Step[]> {
+    const { schedules } = this.context.client;
     const { name, settings, describe } = schedule;
     const present = this.#present.get(name);
     if (isNoteIgnored(settings, present))
@@ -68,37 +67,32 @@ export class ScheduleApply {
       this.check.issues.push(
         describe(['task', 'payload'], '"[redacted]" stands for a hidden value: write the real value.'),
       );
-      return schedule;
+      return [];
     }
-    if (present !== undefined && changesBetween([schedule], [present], { prune: false }).length === 0) {
-      this.#warn(schedule, 'specs', present.warnings);
-      return schedule;
+    if (queue === undefined) return [];
+    const configuration = withShortCatchUp(settings);
+    const unknown = present === undefined ? [] : unknownOfSchedule(present);
+    const compare = () =>
+      this.check.compare(unknown, (query) => schedules.declare(name, configuration, query));
+    const shown = present ? changedSettingsOf(present, settings, await compare()) : newSettingsOf(settings);
+    if (shown.length === 0) {
+      this.#warn(schedule, 'specs', present?.warnings);
+      return [];
     }
-    if (queue === undefined) return schedule;
-    const { warnings, unchangedSecrets } = await this.check.ask(describe, () =>
-      this.context.client.schedules.check(name, {
-        configuration: withShortCatchUp(settings),
+    const { warnings } = await this.check.ask(describe, () =>
+      schedules.check(name, {
+        configuration,
         // Spool has stored a scope that this release does not know, so nothing needs to be assumed.
         assumedThreadScope: queueConfiguration.shape.threadScope.safeParse(queue.threadScope).data,
       }),
     );
     this.#warn(schedule, 'specs', warnings);
-    if (present === undefined || !unchangedSecrets.includes('/task/payload')) return schedule;
-    return {
-      ...schedule,
-      settings: { ...settings, task: { ...settings.task, payload: present.task.payload } },
-    };
-  }
-
-  async #applyOne(name: string, schedule: WantedSchedule | undefined): Promise<void> {
-    const { schedules } = this.context.client;
-    if (schedule === undefined) return await schedules.delete(name);
-    const present = this.#present.get(name);
+    this.check.issues.push(...issuesOfUnknown(unknown, describe));
     // The schedule is as the difference showed it, or the call is refused.
-    const condition =
-      present === undefined ? { onlyCreate: true as const } : { onlyVersion: present.version };
-    const { warnings } = await schedules.put(name, withShortCatchUp(schedule.settings), { condition });
-    this.#warn(schedule, 'specs', warnings);
+    const condition = present ? { onlyVersion: present.version } : { onlyCreate: true as const };
+    const run = async () =>
+      this.#warn(schedule, 'specs', (await schedules.put(name, configuration, { condition })).warnings);
+    return [{ kind: 'schedule', name, change: present ? 'replace' : 'create', settings: shown, run }];
   }
 
   #warn({ describe }: WantedSchedule, setting: string, warnings: readonly string[] = []): void {

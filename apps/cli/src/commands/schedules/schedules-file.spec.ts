@@ -1,7 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Schedule } from '@spool/contracts';
+import { MemorySpool } from '@spool/client/testing';
+import { queueConfiguration, type Schedule } from '@spool/contracts';
+import { ApplyCheck } from '../apply/apply-check.js';
 import { ApplyFile } from '../apply/apply-file.js';
-import { changesBetween, readSchedules, scheduleEntry, settingsOf } from './schedules-file.js';
+import { ScheduleApply } from './schedules-apply.js';
+import { readSchedules, scheduleEntry, settingsOf } from './schedules-file.js';
 
 const read = (text: string, name: string) => {
   const parsed = new ApplyFile(text, name, ['schedules']);
@@ -45,57 +48,64 @@ const present: Schedule = {
   lastRuns: [],
 };
 
-const namesOf = (current: readonly Schedule[], prune = false, text = file) =>
-  changesBetween(read(text, 'file.yaml'), current, { prune }).map(({ name, change, settings }) =>
+/** The planned changes against a Spool that has these schedules. */
+const namesOf = async (current: readonly Schedule[], prune = false, text = file) => {
+  const { client } = new MemorySpool({ queues: { reports: {} } });
+  for (const schedule of current) await client.schedules.put(schedule.name, settingsOf(schedule));
+  const context = { client, signal: new AbortController().signal, output: { warning: () => undefined } };
+  const queues = new Map([['reports', queueConfiguration.parse({})]]);
+  const apply = new ScheduleApply(context, new ApplyCheck(context), current, queues);
+  return (await apply.plan(read(text, 'file.yaml'), prune)).map(({ name, change, settings }) =>
     [change, name, ...settings.map((setting) => setting.name)].join(' '),
   );
+};
 
 describe('A file of schedules', () => {
-  it('differs from Spool where a schedule is missing, different, or too much', () => {
-    expect(namesOf([])).toEqual(['create nightly-report queue task specs']);
-    expect(namesOf([{ ...present, overlap: 'queue', jitterMs: 5 }])).toEqual([
+  it('differs from Spool where a schedule is missing, different, or too much', async () => {
+    expect(await namesOf([])).toEqual(['create nightly-report queue task specs']);
+    expect(await namesOf([{ ...present, overlap: 'queue', jitterMs: 5 }])).toEqual([
       'replace nightly-report jitterMs overlap',
     ]);
     const other = { ...present, name: 'other' };
     const changed = { ...present.task, payload: { pages: [2, 1], format: 'pdf' } };
-    expect(namesOf([{ ...present, task: changed }, other])).toEqual(['replace nightly-report task']);
-    expect(namesOf([present, other], true)).toEqual(['delete other']);
+    expect(await namesOf([{ ...present, task: changed }, other])).toEqual(['replace nightly-report task']);
+    expect(await namesOf([present, other], true)).toEqual(['delete other']);
   });
 
-  it('does not differ by defaults, the form of times, the order of members or a pause', () => {
-    expect(namesOf([present])).toEqual([]);
+  it('does not differ by defaults, the form of times, the order of members or a pause', async () => {
+    expect(await namesOf([present])).toEqual([]);
   });
 
-  it('differs by the catching up beyond the window, which an export keeps', () => {
+  it('differs by the catching up beyond the window, which an export keeps', async () => {
     const within = { ...present, catchUpBeyondWindow: undefined };
-    expect(namesOf([within])).toEqual(['replace nightly-report catchUpBeyondWindow']);
-    expect(namesOf([present], false, `${file}    catchUp: all\n`)).toEqual([
+    expect(await namesOf([within])).toEqual(['replace nightly-report catchUpBeyondWindow']);
+    expect(await namesOf([present], false, `${file}    catchUp: all\n`)).toEqual([
       'replace nightly-report catchUpBeyondWindow',
     ]);
     for (const schedule of [present, within, { ...present, catchUpWindowMs: 60_000 }]) {
       const exported = JSON.stringify({
         schedules: { 'nightly-report': scheduleEntry(settingsOf(schedule)) },
       });
-      expect(namesOf([schedule], false, exported)).toEqual([]);
+      expect(await namesOf([schedule], false, exported)).toEqual([]);
     }
   });
 
-  it('differs by a pause that it mentions', () => {
-    expect(namesOf([present], false, `${file}    paused: false\n`)).toEqual([
+  it('differs by a pause that it mentions', async () => {
+    expect(await namesOf([present], false, `${file}    paused: false\n`)).toEqual([
       'replace nightly-report paused',
     ]);
-    expect(namesOf([present], false, `${file}    paused: true\n`)).toEqual([]);
+    expect(await namesOf([present], false, `${file}    paused: true\n`)).toEqual([]);
   });
 
-  it('differs by a note only while the schedule is paused', () => {
+  it('differs by a note only while the schedule is paused', async () => {
     const noted = `${file}    note: owned by billing\n`;
-    expect(namesOf([{ ...present, paused: false, note: null }], false, noted)).toEqual([]);
-    expect(namesOf([present], false, noted)).toEqual(['replace nightly-report note']);
+    expect(await namesOf([{ ...present, paused: false, note: null }], false, noted)).toEqual([]);
+    expect(await namesOf([present], false, noted)).toEqual(['replace nightly-report note']);
   });
 
-  it('may keep anchors in members that begin with x-', () => {
+  it('may keep anchors in members that begin with x-', async () => {
     const shared = `x-shared: &shared { jitterMs: 5 }${file}    <<: *shared\n`;
-    expect(namesOf([present], false, shared)).toEqual(['replace nightly-report jitterMs']);
+    expect(await namesOf([present], false, shared)).toEqual(['replace nightly-report jitterMs']);
   });
 
   it.each([

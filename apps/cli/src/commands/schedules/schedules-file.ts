@@ -1,4 +1,5 @@
 import {
+  givenValue,
   type Schedule,
   scheduleConfiguration,
   type ScheduleConfiguration,
@@ -11,7 +12,7 @@ import {
 import { exactNumbersIn, parseExact, prepareTask } from '../../exact-numbers.js';
 import type { ApplyFile, Entry } from '../apply/apply-file.js';
 import { exactSetting } from '../apply/apply-numbers.js';
-import { differs, givenValue, withoutDefaults, type Change, type SettingChange } from '../apply/changes.js';
+import { withoutDefaults, type SettingChange } from '../apply/changes.js';
 
 /** A schedule of the file. A pause that the file does not mention stays as it is. */
 export type WantedSchedule = Entry<ScheduleConfigurationInput>;
@@ -38,7 +39,7 @@ const toInput = (configuration: ScheduleConfiguration): ScheduleConfigurationInp
   const { task, specs, startAt, endAt, ...others } = configuration;
   const payload = parseExact(task.payload);
   return {
-    // A member without a value would not be compared.
+    // A member without a value would not be shown as a change.
     catchUpBeyondWindow: false,
     ...others,
     // A patch removes a limit key by storing null.
@@ -85,32 +86,26 @@ export const scheduleEntry = ({
 };
 
 /** Only Spool knows which values of the payload it redacts. */
-const newSettingsOf = (settings: ScheduleConfigurationInput): SettingChange[] =>
+export const newSettingsOf = (settings: ScheduleConfigurationInput): SettingChange[] =>
   Object.entries(scheduleEntry({ ...settings, task: { ...settings.task, payload: givenValue } }))
     .filter(
       ([name, after]) => after !== undefined && (name !== 'note' || !isNoteIgnored(settings, undefined)),
     )
     .map(([name, after]) => ({ name, before: undefined, after }));
 
-/** The changes that give Spool the schedules of the file; without `prune`, other schedules stay. */
-export const changesBetween = (
-  wanted: readonly WantedSchedule[],
-  current: readonly Schedule[],
-  { prune }: { readonly prune: boolean },
-): Change[] => {
-  const present = new Map(current.map((schedule) => [schedule.name, schedule]));
-  const names = new Set(wanted.map(({ name }) => name));
-  const changed = wanted.flatMap(({ name, settings }): Change[] => {
-    const schedule = present.get(name);
-    if (schedule === undefined) return [{ name, change: 'create', settings: newSettingsOf(settings) }];
-    const before = settingsOf(schedule);
-    const different = settingNames
-      .filter((setting) => settings[setting] !== undefined)
-      .filter((setting) => setting !== 'note' || !isNoteIgnored(settings, schedule))
-      .map((setting) => ({ name: setting, before: before[setting], after: settings[setting] }))
-      .filter(differs);
-    return different.length === 0 ? [] : [{ name, change: 'replace', settings: different }];
-  });
-  const unwanted = prune ? current.filter(({ name }) => !names.has(name)) : [];
-  return [...changed, ...unwanted.map(({ name }) => ({ name, change: 'delete' as const, settings: [] }))];
+/** The changed settings as the command shows them: a change inside `task` shows the whole task. */
+export const changedSettingsOf = (
+  present: Schedule,
+  settings: ScheduleConfigurationInput,
+  changes: readonly SettingChange[],
+): SettingChange[] => {
+  const isChanged = (path: string): boolean => changes.some(({ name }) => `${name}.`.startsWith(`${path}.`));
+  const before = settingsOf(present);
+  // A payload that stays as it is has its redacted values as Spool shows them.
+  const { payload } = (isChanged('task.payload') ? settings : before).task;
+  const after = { ...settings, task: { ...settings.task, payload } };
+  return settingNames
+    .filter((name) => isChanged(name) && after[name] !== undefined)
+    .filter((name) => name !== 'note' || !isNoteIgnored(settings, present))
+    .map((name) => ({ name, before: before[name], after: after[name] }));
 };

@@ -1,18 +1,10 @@
 package dev.spool.client;
 
-import java.net.http.HttpRequest;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Applies declarations. It writes only what differs, so a restart leaves no audit entry. */
+/** Applies declarations. Spool writes only what differs, so a restart leaves no audit entry. */
 final class Declarer {
   private final Transport transport;
   private final Retries retries;
@@ -47,124 +39,20 @@ final class Declarer {
   private void applyOne(String kind, String name, Map<String, Object> settings) {
     String path = kind + "s/" + name;
     try {
-      if (createOrRead(path, settings)
-          .filter(current -> differs(path, settings, current))
-          .isPresent()) {
-        new MeantSettings(transport, retries).write("PATCH", path, settings);
+      if (new MeantSettings(transport, retries).declare(path, settings).equals("changed")) {
         Log.info("The " + kind + " " + name + " is changed to its declared settings.");
       }
     } catch (SpoolException e) {
-      String advice =
-          e.code().equals("forbidden")
-              ? " Declarations need an API key with the scopes admin and read."
-              : "";
+      String cause =
+          switch (e.code()) {
+            case "forbidden" ->
+                e.getMessage() + " Declarations need an API key with the scopes admin and read.";
+            case "not_found" ->
+                "This Spool is too old to compare declarations. Upgrade every replica of the server first.";
+            default -> String.valueOf(e.getMessage());
+          };
       throw new SpoolException(
-          e.code(),
-          e.status(),
-          "Cannot declare the " + kind + " " + name + ". " + e.getMessage() + advice,
-          null);
+          e.code(), e.status(), "Cannot declare the " + kind + " " + name + ". " + cause, null);
     }
-  }
-
-  /**
-   * Makes both calls each time, so that a missing scope shows at once and not at a later deploy.
-   */
-  private Optional<Json> createOrRead(String path, Map<String, Object> settings) {
-    Optional<Json> current = read(path);
-    try {
-      send(transport.request("PUT", path, settings).header("If-None-Match", "*"));
-      return Optional.empty();
-    } catch (SpoolException e) {
-      // Some settings, such as the burst of a rate, are valid only together with the stored ones.
-      if (e.code().equals("precondition_failed")
-          || (e.code().equals("validation_failed") && current.isPresent())) {
-        return current.or(() -> read(path));
-      }
-      throw e;
-    }
-  }
-
-  private Optional<Json> read(String path) {
-    try {
-      return Optional.of(send(transport.get(path)));
-    } catch (SpoolException e) {
-      if (e.isNotFound()) {
-        return Optional.empty();
-      }
-      throw e;
-    }
-  }
-
-  private boolean differs(String path, Map<String, Object> settings, Json current) {
-    List<String> differences = differences("", settings, current).toList();
-    if (differences.isEmpty()) {
-      return false;
-    }
-    // Responses hide secrets and redact payloads, so only Spool can compare those.
-    try {
-      List<String> same =
-          send(transport.post(path + "/check", new Json().put("configuration", settings)))
-              .list("unchangedSecrets", String.class);
-      return !differences.stream()
-          .allMatch(pointer -> same.stream().anyMatch(pointer::equalsIgnoreCase));
-    } catch (SpoolException e) {
-      if (e.code().equals("validation_failed")) {
-        return true;
-      }
-      throw e;
-    }
-  }
-
-  /** The JSON Pointers of the wanted values that are not the stored ones. */
-  private static Stream<String> differences(
-      String pointer, Object wanted, @Nullable Object stored) {
-    if (wanted instanceof Json object) {
-      return differences(pointer, object.members(), stored);
-    }
-    if (wanted instanceof Map<?, ?> group && stored instanceof Json object) {
-      return withImplied(group).entrySet().stream()
-          .flatMap(member ->
-              differences(
-                  pointer + "/" + member.getKey(),
-                  member.getValue(),
-                  object.members().get(member.getKey().toString())));
-    }
-    if (wanted instanceof List<?> items
-        && stored instanceof List<?> others
-        && items.size() == others.size()) {
-      return IntStream.range(0, items.size())
-          .boxed()
-          .flatMap(i -> differences(pointer + "/" + i, items.get(i), others.get(i)));
-    }
-    return isSame(wanted, stored) ? Stream.empty() : Stream.of(pointer);
-  }
-
-  /** Adds the settings that a declaration turns off, such as keepDead if it names only deadMs. */
-  private static Map<Object, Object> withImplied(Map<?, ?> wanted) {
-    Map<Object, Object> all = new LinkedHashMap<>(wanted);
-    if (wanted.containsKey("deadMs")) {
-      all.putIfAbsent("keepDead", false);
-    }
-    if (wanted.containsKey("catchUp") || wanted.containsKey("catchUpWindowMs")) {
-      all.putIfAbsent("catchUpBeyondWindow", false);
-    }
-    return all;
-  }
-
-  private static boolean isSame(Object wanted, @Nullable Object stored) {
-    if (wanted instanceof Instant time && stored instanceof String text) {
-      return time.equals(Instant.parse(text));
-    }
-    if (wanted instanceof Number number && stored instanceof Number other) {
-      return number.doubleValue() == other.doubleValue();
-    }
-    // Spool's responses leave out empty lists, and some settings that are false.
-    return stored == null
-        ? wanted.equals(List.of()) || wanted.equals(false)
-        : Json.write(wanted).equals(Json.write(stored));
-  }
-
-  private Json send(HttpRequest.Builder request) {
-    return retries.send(request, Function.identity());
   }
 }

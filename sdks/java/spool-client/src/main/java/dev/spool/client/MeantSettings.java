@@ -3,6 +3,7 @@ package dev.spool.client;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Writes settings that a program has built, and so has meant. Spool refuses a changed time beside
@@ -10,17 +11,27 @@ import java.util.Optional;
  * response. It accepts a patch with only the two.
  */
 record MeantSettings(Transport transport, Retries retries) {
-  void write(String method, String path, Map<String, ?> settings) {
+  void put(String path, Map<String, ?> settings) {
+    write(path, settings, () -> send("PUT", path, settings, "name"));
+  }
+
+  /** Returns the outcome, such as {@code changed}. */
+  String declare(String path, Map<String, ?> settings) {
+    return write(path, settings, () -> send("PUT", path + "/declaration", settings, "outcome"));
+  }
+
+  private String write(String path, Map<String, ?> settings, Supplier<String> call) {
     try {
-      send(method, path, settings);
+      return call.get();
     } catch (SpoolException e) {
-      send("PATCH", path, refusedPair(e, settings).orElseThrow(() -> e));
-      send(method, path, settings);
+      send("PATCH", path, refusedPair(e, settings).orElseThrow(() -> e), "name");
+      return call.get();
     }
   }
 
-  private void send(String method, String path, Map<String, ?> settings) {
-    retries.send(transport.request(method, path, settings), response -> response.string("name"));
+  private String send(String method, String path, Map<String, ?> settings, String member) {
+    return retries.send(
+        transport.request(method, path, settings), response -> response.string(member));
   }
 
   private static Optional<Map<String, ?>> refusedPair(SpoolException e, Map<String, ?> settings) {

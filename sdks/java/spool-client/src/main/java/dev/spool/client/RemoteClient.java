@@ -41,7 +41,7 @@ final class RemoteClient extends SpoolClient {
     String path = "queues/" + Checks.queue(queue);
     // Any other map may be a response that is sent back.
     if (settings instanceof QueueSettings && !settings.isEmpty()) {
-      new MeantSettings(transport, retries).write("PUT", path, settings);
+      new MeantSettings(transport, retries).put(path, settings);
       return;
     }
     var request = transport.request("PUT", path, settings);
@@ -65,10 +65,8 @@ final class RemoteClient extends SpoolClient {
   @Override
   public void putSchedule(String name, ScheduleSettings settings) {
     new MeantSettings(transport, retries)
-        .write(
-            "PUT",
-            "schedules/" + Checks.name("schedule", name),
-            settings.encode(name, codec()).members());
+        .put(
+            "schedules/" + Checks.name("schedule", name), settings.encode(name, codec()).members());
   }
 
   @Override
