@@ -182,6 +182,12 @@ export const deadTaskGroup = z.object({
       'The error message of the newest dead task, cut to 500 characters. A group without dead tasks quotes the task that left it last, and has an empty message once that task is no longer stored.',
     ),
   count: z.int().describe('How many tasks of the group are in the dead letter queue.'),
+  matches: z
+    .object({ count: z.int(), isExact: z.boolean() })
+    .optional()
+    .describe(
+      `How many of those tasks match \`q\`, if it searches more than queues. \`isExact\` is false if Spool stopped after the newest ${limits.histogramTextTasks} dead tasks.`,
+    ),
   threads: z.int().describe('How many threads have a task of the group in the dead letter queue.'),
   firstSeenAt: timestampOut,
   lastSeenAt: timestampOut,

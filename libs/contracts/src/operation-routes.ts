@@ -123,7 +123,7 @@ export const operationRoutes = {
     summary: 'Stop a bulk operation, and revert its changes as far as possible',
     description: paragraphs(
       'If the operation changed a task’s time or priority and somebody has changed that value again since, the undo keeps the newer value.',
-      'The undo of a restart deletes each new task that has not started, and puts its dead task back unchanged. It leaves a new task that you have moved to another queue, or whose RESTARTED record has passed its retention.',
+      'The undo of a restart deletes each new task that has not started, and puts its dead task back unchanged. It leaves a new task that you have moved to another queue, or whose RESTARTED record has passed its retention. It also leaves a restart that ended a hold, if somebody has held the thread since.',
       '`cancel` and `restore` undo each other. To get current `sideEffects` before you undo a cancellation, preview a `restore` of the same tasks.',
       'The undo of `release` or `skip` puts each hold back, unless its `until` has passed, its dead task has been restarted, or the thread has a new hold. It does not affect tasks that have started in the meantime. If you then retry the dead task, it is pinned as the head in place of any other pinned task, unless a task of the thread is running.',
     ),

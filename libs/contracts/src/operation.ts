@@ -232,6 +232,11 @@ export const operationRequest = z
       .describe(
         'Spool refuses the operation if it would select more. Send `eligible` of the preview. An action that cannot be undone needs it if the filter is empty, or has only `to`.',
       ),
+    previewedAt: timestampIn
+      .optional()
+      .describe(
+        'Send `takenAt` of the preview. Spool refuses the operation if another operation has worked on one of its tasks since then. A move, a restore or an undo brings in tasks that `filter.to` does not keep out.',
+      ),
     dryRun: z.boolean().default(false),
     reason: z.string().max(limits.reasonCharacters).optional(),
   })

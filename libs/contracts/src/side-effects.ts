@@ -34,6 +34,12 @@ export const sideEffects = z.object({
   returnExpired: count
     .optional()
     .describe('How many of the tasks in `returnWithoutExpiry` have already expired.'),
+  returnSuperseded: z
+    .object({ count, sample: z.array(z.object({ id: taskId, supersededBy: taskId })) })
+    .optional()
+    .describe(
+      'The tasks that are named by their ids, and come back although newer tasks supersede them. `sample` has up to ten.',
+    ),
   endedHolds: count
     .optional()
     .describe('For `erase`: how many threads go on, because the task whose death holds them is erased.'),
@@ -66,6 +72,12 @@ const describeReturn = ({ returnExpired, returnWithoutExpiry, returnWithoutJoin 
     returnWithoutJoin &&
       `${counted(returnWithoutJoin, 'task')} will belong to no join, because a join never opens again.`,
   ].filter((sentence) => typeof sentence === 'string');
+
+const describeSuperseded = ({ returnSuperseded: tasks }: SideEffects): string | undefined => {
+  if (tasks === undefined) return undefined;
+  const sample = tasks.sample.map(({ id, supersededBy }) => `task ${supersededBy} has replaced task ${id}`);
+  return `${counted(tasks.count, 'superseded task')} will run, and could overwrite newer data: ${listed({ ...tasks, sample })}.`;
+};
 
 const describeErasure = ({
   erasedFinalTasks: finals,
@@ -109,6 +121,7 @@ export const describeSideEffects = ({
     closed &&
       `${counted(closed.count, 'join')} will close, and Spool will enqueue ${closed.count === 1 ? 'its final task: join' : 'their final tasks: joins'} ${listed(closed)}. You cannot undo that.`,
     endedHolds && `${counted(endedHolds, 'held thread')} will go on without the task that died.`,
+    describeSuperseded(effects),
     ...describeErasure(effects),
     ...describeReturn(effects).map((sentence) =>
       action === 'cancel' ? `After an undo, ${sentence}` : sentence,

@@ -188,15 +188,23 @@ export const threadRoutes = {
 const reason = z.string().min(1).max(limits.reasonCharacters);
 const threadName = threadSummary.pick({ threadId: true, queue: true }).shape;
 
+const seenHold = timestampIn
+  .nullable()
+  .optional()
+  .describe(
+    'The `heldAt` of the hold that you saw, or null if you saw none. If the thread has a different hold by now, Spool refuses the call with `conflict`.',
+  );
+
 /** A request to hold a thread (R22). */
 export const holdRequest = z.strictObject({
   reason,
   until: timestampIn.nullable().optional().describe('When the hold ends by itself.'),
+  heldAt: seenHold,
 });
 export type HoldRequest = z.output<typeof holdRequest>;
 
 /** A request to end the hold of a thread. */
-export const threadReleaseRequest = z.strictObject({ reason: reason.optional() });
+export const threadReleaseRequest = z.strictObject({ reason: reason.optional(), heldAt: seenHold });
 export type ThreadReleaseRequest = z.output<typeof threadReleaseRequest>;
 
 /** A decision about the dead task that holds a thread (R23): it runs again in front, stays in the DLQ, or is deleted. */

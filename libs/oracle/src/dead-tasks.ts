@@ -57,6 +57,7 @@ export function restart(
 /**
  * R9: undoes restarts that have not started, by their new ids: the restarted task is removed as if deleted, and the
  * dead task returns to the DLQ unchanged. A task that has started, or whose old record is gone, stays as it is.
+ * So does one whose restart ended a hold, if its thread is held again (R23).
  */
 export function revert(installation: Installation, newIds: readonly number[], nowMs: number): ItemResult[] {
   const items = newIds.map((id) => ({ id }));
@@ -64,7 +65,9 @@ export function revert(installation: Installation, newIds: readonly number[], no
     const restarted = visibleTask(installation, id);
     const dead = visibleTask(installation, restarted?.restartedFrom ?? 0);
     const hasStarted = restarted?.state !== 'ENQUEUED' || restarted.attempt > 0;
-    if (restarted === undefined || hasStarted || dead?.replacedBy !== id)
+    const isHeldAnew =
+      restarted?.isPinned && installation.holds.some(({ thread }) => thread === restarted.thread);
+    if (restarted === undefined || hasStarted || isHeldAnew === true || dead?.replacedBy !== id)
       return { id, status: 'error', code: 'task_not_found' };
     restarted.state = 'DELETED';
     if (restarted.isPinned) holdAfterDeath(installation, dead);

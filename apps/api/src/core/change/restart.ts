@@ -180,6 +180,12 @@ const arrivalOfDead = (
 const hasNotStarted = (task: LockedTask | undefined): boolean =>
   task !== undefined && task.attempt === 0 && task.lease === null;
 
+/** The thread of a restarted task, if the restart ended its hold and so pinned the task (R23). */
+const threadPinnedTo = (locked: LockedTasks, newId: string) => {
+  const thread = locked.threads.get(locked.tasks.get(newId)?.threadKey ?? '');
+  return thread?.currentId === newId && thread.isPinned ? thread : undefined;
+};
+
 /** Returns the hold to put back on a thread when a restart is undone. Null if the restart ended no hold (R23). */
 const holdAfterUndo = (
   locked: LockedTasks,
@@ -187,15 +193,15 @@ const holdAfterUndo = (
   errorType: string | null,
 ): HoldRecord | null => {
   const task = locked.tasks.get(newId);
-  const thread = locked.threads.get(task?.threadKey ?? '');
-  if (task === undefined || thread?.currentId !== newId || !thread.isPinned) return null;
+  if (task === undefined || threadPinnedTo(locked, newId) === undefined) return null;
   return holdOfDeath(locked, task, { id: taskId, type: errorType, group });
 };
 
 /**
  * Undoes the restarts of tasks that have not started (R9). Each dead task returns to the DLQ with its old id and
  * history, and the new task is deleted. A restart stays if the new task has started or was moved, or if the old record
- * is past its retention. Returns the number of undone restarts.
+ * is past its retention. It also stays if the hold of its death would replace a newer hold. Returns the number of
+ * undone restarts.
  */
 export const undoRestarts = async (
   transaction: TaskTransaction,
@@ -215,6 +221,7 @@ export const undoRestarts = async (
   );
   const returning = notStarted.filter(({ taskId, newId }) => {
     const record = finished.get(taskId);
+    if (threadPinnedTo(locked, newId)?.isHeld === true) return false;
     return record?.successorId === newId && record.queueId === locked.tasks.get(newId)?.queueId;
   });
   await returnToDead(

@@ -8,6 +8,7 @@ import {
   countByJoin,
   countThreadsExpiringBy,
   findExpiringBy,
+  findSuperseded,
 } from '../../store/tasks/changed-tasks.js';
 import { countErasedByJoin, findRemainingFollowUps } from '../../store/operations/erased-tasks.js';
 import { noJoinTotals, readJoinTotals } from '../../store/joins/join-counts.js';
@@ -95,7 +96,7 @@ const sumOf = <Name extends string>(
 ): number | undefined => items.reduce((sum, item) => sum + item[name], 0) || undefined;
 
 /** Returns the length of a list and its first few entries, or undefined if the list is empty. */
-export const sampled = (all: readonly string[]): { count: number; sample: string[] } | undefined =>
+export const sampled = <Item>(all: readonly Item[]): { count: number; sample: Item[] } | undefined =>
   all.length === 0 ? undefined : { count: all.length, sample: all.slice(0, sampleSize) };
 
 const effectsOfLeaving = (
@@ -167,8 +168,14 @@ export const predictSideEffects = async (
     sql,
     movement.leaves ? groups.map((group) => ({ ...group, [lowered]: group.count })) : groups,
   );
+  // A filter leaves superseded tasks out (D5).
+  const mayReturnSuperseded =
+    movement.leaves !== true && ('taskIds' in selection || selection.isByFilter !== true);
   return unlessEmpty({
     ...effectsOfLeaving(joins, coveredQueueIds),
+    ...(mayReturnSuperseded && {
+      returnSuperseded: sampled(await findSuperseded(sql, { state: movement.state, selection })),
+    }),
     ...(movement.returns && {
       returnWithoutJoin: sumOf(
         joins.filter(({ isOpen, closes }) => !isOpen || closes),

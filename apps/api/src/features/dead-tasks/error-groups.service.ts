@@ -22,6 +22,7 @@ import { recordAudit } from '../../store/access/audit-log.js';
 import { markChanged } from '../../store/events/changes.js';
 import { deadSelectionOf } from '../../store/dead-tasks/dead-task-filter.js';
 import { findSomeOperations, readSomeErrors } from '../../store/dead-tasks/dead-task-samples.js';
+import { countByGroup } from '../../store/dead-tasks/death-counts.js';
 import { positionOfGroup, selectErrorGroups } from '../../store/dead-tasks/error-group-search.js';
 import {
   type ErrorGroupRecord,
@@ -48,8 +49,15 @@ export class ErrorGroupsService {
     const { queue, queues, q, status, sort = 'count' } = query;
     await this.database.beforeRead(this.folding.catchUp());
     return await reads.read(async (sql) => {
+      const selection = await deadSelectionOf(sql, { queue, queues, q }, caller);
+      const splitsGroups =
+        selection.errorType !== undefined || selection.texts?.some(({ field }) => field !== 'queue') === true;
+      const matched = splitsGroups
+        ? await countByGroup(sql, selection, limits.histogramTextTasks)
+        : undefined;
       const rows = await selectErrorGroups(sql, {
-        ...(await deadSelectionOf(sql, { queue, queues, q }, caller)),
+        ...selection,
+        matchedGroups: [...(matched?.counts.keys() ?? [])],
         status,
         sort,
         after: page.after,
@@ -60,7 +68,11 @@ export class ErrorGroupsService {
         (row) => row,
         (row) => positionOfGroup(row, sort),
       );
-      return { ...found, items: await toGroupResponses(sql, found.items) };
+      const items = (await toGroupResponses(sql, found.items)).map((group) => ({
+        matches: matched && { count: matched.counts.get(group.group) ?? 0, isExact: matched.isExact },
+        ...group,
+      }));
+      return { ...found, items };
     });
   }
 

@@ -32,6 +32,7 @@ import {
   markOperationChanged,
   type OperationRecord,
   storeOperation,
+  storeParameters,
 } from '../../store/operations/operations.js';
 import { readClock } from '../../store/sql/clock.js';
 import { erase } from './erasure.js';
@@ -270,7 +271,10 @@ const undo = async (step: Step, limit: number): Promise<StepResult> => {
   const { sql } = step.transaction;
   const processed = await withinStepBytes(sql, await readNextToUndo(sql, operation, limit));
   const last = processed.at(-1);
-  if (last === undefined) return saveOperation(step, { undo: 'completed' });
+  if (last === undefined) {
+    storeParameters(sql, operation.id, { ...operation.parameters, undoneAtMs: step.nowMs });
+    return saveOperation(step, { undo: 'completed' });
+  }
   const undone = (await actions[operation.action].undo?.(step, processed)) ?? 0;
   return saveOperation(step, { undoPlace: last.place }, { undone });
 };

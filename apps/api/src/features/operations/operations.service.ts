@@ -65,7 +65,7 @@ import {
 import { hidePending } from '../../store/operations/pending-operations.js';
 import { visibleQueueIds } from '../../store/queues/queues.js';
 import { noteErasure } from '../../store/monitoring/recent-attempts.js';
-import { RivalOperations } from '../../store/operations/rival-operations.js';
+import { RivalOperations, sharesTasksSince } from '../../store/operations/rival-operations.js';
 import { readClock } from '../../store/sql/clock.js';
 import { findFinalTasks, sideEffectsOf } from './future-tasks.js';
 import { createGroups, describeGroups, resumeGroupIn } from './group-canaries.js';
@@ -288,6 +288,7 @@ const toParametersResponse = ({
   until,
   queuePatterns: _queuePatterns,
   canaryRestartIds: _canaryRestartIds,
+  undoneAtMs: _undoneAtMs,
   ...others
 }: StoredParameters & Pick<Operation, 'first' | 'sideEffects' | 'pendingIn' | 'superseded'>) => ({
   ...others,
@@ -305,6 +306,14 @@ const checkCount = ({ action, maxCount }: OperationRequest, total: number): void
   throw new SpoolError('conflict', message, { errors: [{ path: '/maxCount', message }] });
 };
 
+/** Throws `conflict` if another operation may have brought tasks into the stored selection since its preview (R25). */
+const checkUnchangedSince = async (sql: Sql, id: string, previewedAtMs: number): Promise<void> => {
+  if (!(await sharesTasksSince(sql, id, previewedAtMs))) return;
+  const message =
+    'Another operation has worked on some of these tasks since the preview. Nothing was changed. Pause that operation if it still runs, and preview this one again.';
+  throw new SpoolError('conflict', message, { errors: [{ path: '/previewedAt', message }] });
+};
+
 const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext): Promise<Operation> => {
   const { caller } = audit;
   const rivals =
@@ -316,7 +325,7 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
   const selection = await selectionOf(sql, request, caller);
   const createdAtMs = await readClock(sql);
   const { action, filter, reason = null, ratePerSecond = null, canary = null, ...rest } = request;
-  const { dryRun: _dryRun, searchedIds: _searchedIds, maxCount = Infinity, ...given } = rest;
+  const { dryRun: _dryRun, searchedIds: _searchedIds, maxCount = Infinity, previewedAt, ...given } = rest;
   // Side effects and left-out tasks are stored with the parameters, so that the responses and the audit entry show them.
   const parameters = {
     ...given,
@@ -345,6 +354,7 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
   // join and enqueue its final task.
   const erased = [...finalTasks, ...(await eraseFinalTasks(sql, await findFinalTasks(sql, request, caller)))];
   checkCount(request, covered + erased.length);
+  if (previewedAt !== undefined) await checkUnchangedSince(sql, id, previewedAt);
   listAsErased(sql, { id, createdAtMs }, covered, erased);
   if (request.canaryPerGroup !== undefined) await createGroups(sql, id);
   await storeCoveredQueues(sql, id, selection.queueIds);

@@ -140,7 +140,9 @@ export class ThreadHoldsService {
         throw validationFailed([{ path: '/until', message }]);
       }
       const hold = decideRequestedHold(present, { reason, untilMs }, nowMs);
-      return hold === null ? present : { ...thread, ...hold, heldBy: audit.caller.name, group: null };
+      if (hold === null) return present;
+      checkSeenHold(present, request);
+      return { ...thread, ...hold, heldBy: audit.caller.name, group: null };
     });
   }
 
@@ -150,12 +152,13 @@ export class ThreadHoldsService {
    */
   release(request: ThreadName & ThreadReleaseRequest, audit: AuditContext): Promise<HoldResult> {
     return this.change(request, audit, (present, { threadId }) => {
-      const deadTaskId = present?.deadTaskId ?? null;
-      if (deadTaskId === null) return null;
-      throw new SpoolError(
-        'conflict',
-        `Thread "${threadId}" is held because task ${deadTaskId} died, so a release would let later tasks pass it. Use "resolve" with "retry", "skip" or "drop".`,
-      );
+      if (present !== null && present.deadTaskId !== null)
+        throw new SpoolError(
+          'conflict',
+          `Thread "${threadId}" is held because task ${present.deadTaskId} died, so a release would let later tasks pass it. Use "resolve" with "retry", "skip" or "drop".`,
+        );
+      checkSeenHold(present, request);
+      return null;
     });
   }
 
@@ -249,6 +252,15 @@ const changeHold = async (
   if (change === undefined || queueId !== thread.hold?.queueId || deadTaskId !== thread.hold?.deadTaskId)
     throw new TransactionConflict('The hold of the thread changed meanwhile.');
   return change;
+};
+
+/** Throws `conflict` if a request names the hold that its caller saw, and would end another one (R22). */
+const checkSeenHold = (present: HoldRecord | null, { heldAt }: ThreadReleaseRequest): void => {
+  if (present === null || heldAt === undefined || heldAt === present.heldAtMs) return;
+  throw new SpoolError(
+    'conflict',
+    `The thread has got a new hold meanwhile, by ${present.heldBy}. Look at that hold first.`,
+  );
 };
 
 const resolveDeath = async (

@@ -26,19 +26,41 @@ const emptyWindow: DeathWindow = {
   countBySteps: () => Promise.resolve(new Map()),
 };
 
-/** Finds the window of selected tasks to count, which covers only the newest `entries` index entries. */
-export const readDeathWindow = async (
-  sql: Sql,
-  given: Omit<DeadTaskSelection, 'rows'>,
-  entries: number,
-): Promise<DeathWindow> => {
-  if (given.queueIds?.length === 0) return emptyWindow;
+/** Returns the FROM and WHERE clauses for the selected tasks among the newest `entries` index entries. */
+const findWindow = async (sql: Sql, given: Omit<DeadTaskSelection, 'rows'>, entries: number) => {
   const selection = await narrowByTag(sql, given);
   const isCut = selection.ids === undefined && (await endOfWindow(sql, selection, entries + 1)) !== null;
   const end = isCut ? await endOfWindow(sql, selection, entries) : null;
   const { index, condition, parameters } = deadTaskSearch(selection);
   const conditions: Condition[] = [[condition, ...parameters], ...(end === null ? [] : [downTo(end)])];
   const matching = `/* scan: a window of the index */ FROM dead_tasks t FORCE INDEX (${index}) WHERE ${whereOf(conditions)}`;
+  return { matching, conditions, end };
+};
+
+/** Counts the selected tasks by their error group, among the newest `entries` index entries. */
+export const countByGroup = async (
+  sql: Sql,
+  selection: Omit<DeadTaskSelection, 'rows'>,
+  entries: number,
+): Promise<{ readonly counts: ReadonlyMap<string, number>; readonly isExact: boolean }> => {
+  if (selection.queueIds?.length === 0) return { counts: new Map(), isExact: true };
+  const { matching, conditions, end } = await findWindow(sql, selection, entries);
+  const rows = await sql.rows<{ error_group: Buffer; count: number | string }>(
+    `SELECT t.error_group, COUNT(*) AS count ${matching} AND t.error_group IS NOT NULL GROUP BY t.error_group`,
+    valuesOf(conditions),
+  );
+  const counts = new Map(rows.map((row) => [row.error_group.toString('hex'), Number(row.count)]));
+  return { counts, isExact: end === null };
+};
+
+/** Finds the window of selected tasks to count, which covers only the newest `entries` index entries. */
+export const readDeathWindow = async (
+  sql: Sql,
+  selection: Omit<DeadTaskSelection, 'rows'>,
+  entries: number,
+): Promise<DeathWindow> => {
+  if (selection.queueIds?.length === 0) return emptyWindow;
+  const { matching, conditions, end } = await findWindow(sql, selection, entries);
   const [span] = await sql.rows<Record<'oldest' | 'newest', Date | null>>(
     `SELECT MIN(t.died_at) AS oldest, MAX(t.died_at) AS newest ${matching}`,
     valuesOf(conditions),

@@ -1,6 +1,7 @@
 import type { DeadTaskGroupSort, DeadTaskGroupStatus, SearchedText } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type ErrorGroup, type ErrorGroupRecord, groupRecordOf, selectGroups } from './error-groups.js';
+import { keyValues } from '../sql/key-lists.js';
 import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
 import { groupTextCondition } from '../search/text-conditions.js';
 
@@ -11,6 +12,8 @@ export interface ErrorGroupSelection {
   readonly queueIds: readonly number[] | null;
   readonly errorType?: string | undefined;
   readonly texts?: readonly SearchedText[] | undefined;
+  /** The groups that have a matching task. They are listed even if their newest task does not match. */
+  readonly matchedGroups: readonly string[];
   readonly status: DeadTaskGroupStatus | undefined;
   readonly sort: DeadTaskGroupSort;
   readonly after: GroupPosition | null;
@@ -48,11 +51,15 @@ const isBehind = ([number, lastSeenAtMs, group]: GroupPosition, sort: DeadTaskGr
 /** Lists a page of the error groups that have dead tasks, in descending order of `sort`. */
 export const selectErrorGroups = async (
   sql: Sql,
-  { queueIds, errorType, texts = [], status, sort, after, rows }: ErrorGroupSelection,
+  { queueIds, errorType, texts = [], matchedGroups, status, sort, after, rows }: ErrorGroupSelection,
 ): Promise<ErrorGroupRecord[]> => {
   if (queueIds?.length === 0) return [];
-  const conditions = texts.map(groupTextCondition);
-  if (errorType !== undefined) conditions.push(['g.error_type = ?', errorType]);
+  const searched = texts.map(groupTextCondition);
+  if (errorType !== undefined) searched.push(['g.error_type = ?', errorType]);
+  const conditions: Condition[] =
+    matchedGroups.length === 0
+      ? searched
+      : [[`(g.error_group IN (?) OR ${whereOf(searched)})`, keyValues(matchedGroups), ...valuesOf(searched)]];
   if (status !== undefined) conditions.push([hasStatus[status]]);
   // No index orders the groups of several queues, so a page reads past the groups of the other queues.
   const isIndexed = conditions.length === 0 && sort === 'count' && (queueIds?.length ?? 0) <= 1;

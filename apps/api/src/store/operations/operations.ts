@@ -30,6 +30,8 @@ export interface StoredParameters extends OperationParameters {
   readonly canaryPerGroup?: number | undefined;
   /** The operations that have restarted the dead canary tasks of this one. */
   readonly canaryRestartIds?: readonly string[];
+  /** When the latest undo ended. */
+  readonly undoneAtMs?: number;
 }
 
 /** The action name that is stored instead of `restart` if the operation has `canaryPerGroup`. */

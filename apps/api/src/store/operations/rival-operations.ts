@@ -1,7 +1,8 @@
-/** Keeps two restarts or deletions that are created at the same time from covering the same dead task. */
+/** Finds the other operations that have tasks of a new operation. */
 import { TransactionConflict } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
+import { noTaskId, outcomeNumber } from './operation-tasks.js';
 import { lockCreation, type OperationRecord, restartByGroup } from './operations.js';
 
 type Sized = Pick<OperationRecord, 'id' | 'total'>;
@@ -27,7 +28,23 @@ const selectShared = `
   STRAIGHT_JOIN operation_tasks l FORCE INDEX (operation_tasks_by_task) ON l.task_id = s.task_id
   WHERE s.operation_id = ? AND l.operation_id = ? LIMIT 1`;
 
-/** Detects rivals: operations that commit while a new operation is still selecting its tasks. */
+const selectSharedSince = `
+  SELECT /* scan: every task of the operation */ 1 FROM operation_tasks own FORCE INDEX (PRIMARY)
+  STRAIGHT_JOIN operation_tasks t FORCE INDEX (operation_tasks_by_task) ON t.task_id = own.task_id
+  STRAIGHT_JOIN operations o FORCE INDEX (PRIMARY) ON o.id = t.operation_id
+  WHERE own.operation_id = ? AND own.task_id <> ${noTaskId} AND o.id <> own.operation_id
+    AND (o.finished_at >= ? OR JSON_EXTRACT(o.parameters, '$.undoneAtMs') >= ? OR o.undo_state = 'running'
+      OR (o.state = 'running' AND t.outcome = ${outcomeNumber.done}))
+  LIMIT 1`;
+
+/** Whether an operation has a task of another one, which has ended or was undone since `sinceMs`, or is still at work. */
+export const sharesTasksSince = async (sql: Sql, id: string, sinceMs: number): Promise<boolean> =>
+  (await sql.rows(selectSharedSince, [BigInt(id), new Date(sinceMs), sinceMs])).length > 0;
+
+/**
+ * Keeps two restarts or deletions that are created at the same time from covering the same dead task. A rival is an
+ * operation that commits while a new operation is still selecting its tasks.
+ */
 export class RivalOperations {
   private constructor(
     private readonly sql: Sql,

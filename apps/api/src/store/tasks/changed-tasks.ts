@@ -90,3 +90,15 @@ export const countThreadsExpiringBy = async (
   );
   return Number(row?.count ?? 0);
 };
+
+/** Lists the selected tasks that a newer task supersedes (D5). */
+export const findSuperseded = (
+  sql: Sql,
+  tasks: ChangedTasks,
+): Promise<{ id: string; supersededBy: string }[]> => {
+  const [from, parameters] = fromChanged(tasks);
+  return sql.rows(
+    `SELECT x.id, x.superseded_by AS supersededBy ${from} AND x.superseded_by IS NOT NULL ORDER BY x.id`,
+    parameters,
+  );
+};

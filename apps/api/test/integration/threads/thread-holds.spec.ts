@@ -43,6 +43,32 @@ const makeLedger = async (configuration: Parameters<typeof here.makeQueue>[0] = 
   return { queue, threadId, a, b, c };
 };
 
+it('A call that names a hold ends no other hold (R22)', async () => {
+  const { threadId } = await makeLedger();
+  const send = (command, body) => here.call('POST', `/v1/threads/${threadId}/${command}`, body);
+  const { heldAt } = (await send('hold', { ...audit, heldAt: null })).body.hold;
+  const { hold } = (await send('hold', { reason: 'fraud', heldAt })).body;
+
+  for (const seen of [heldAt, null])
+    for (const command of ['hold', 'release'])
+      expect(await send(command, { ...audit, heldAt: seen })).toMatchObject({ status: 409 });
+
+  expect(await here.thread(threadId)).toMatchObject({ hold });
+  for (const _ of repeat(2))
+    expect(await send('release', { heldAt: hold.heldAt })).toMatchObject({ body: { hold: null } });
+});
+
+it('The undo of a restart does not replace a newer hold (R23)', async () => {
+  const { queue, threadId } = await makeLedger({ onDeath: 'hold' });
+  const operations = new OperationCalls(here.call);
+  await here.fail([await here.takeOne(queue)], fatal);
+  const { id } = await operations.run({ action: 'restart', filter: { queue } });
+  await elsewhere.command(threadId, 'hold', audit);
+
+  expect(await operations.undo(id)).toMatchObject({ undone: 0 });
+  expect(await here.thread(threadId)).toMatchObject({ hold: audit });
+});
+
 it('A program cannot release its own hold once a death has replaced it (R23)', async () => {
   const { queue, threadId, a } = await makeLedger({ onDeath: 'hold' });
   const deposit = await here.takeOne(queue);
