@@ -318,7 +318,7 @@ describe('a thread that spans queues', () => {
     await page.getByRole('button', { name: 'Hold', exact: true }).click();
     await page.getByLabel('Reason').fill('A look');
     await stage.client.threads.hold(item.threadId, { reason: 'An audit' });
-    await expectShown(page.getByRole('button', { name: 'Replace the present hold' }));
+    await expectShown(page.getByLabel('Replace this hold'));
     await stage.client.tasks.fail(id, { leaseToken, error: { message: 'No' }, retryable: false });
     await page.getByRole('button', { name: 'Hold thread' }).click();
 

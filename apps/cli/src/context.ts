@@ -192,6 +192,8 @@ export interface CommandContext {
   /** A further client, whose calls pass a middleware. */
   readonly clientWith: (middleware: CallMiddleware) => SpoolClient;
   readonly url: string;
+  /** The API key as Spool names it in holds and operations. */
+  readonly callerName: string;
   readonly serverNowMs: () => Promise<number>;
   readonly output: Output;
   /** Fires on Ctrl-C. */
@@ -256,7 +258,17 @@ export const withContext =
     const plainClient = new SpoolClient({ ...common, middleware: [noteChange] });
     try {
       const serverNowMs = serverTimeOf(url, terminal.signal);
-      const context = { client, plainClient, clientWith, url, serverNowMs, output, signal: terminal.signal };
+      const callerName = `key:${apiKey?.split('_')[1]}`;
+      const context = {
+        client,
+        plainClient,
+        clientWith,
+        url,
+        callerName,
+        serverNowMs,
+        output,
+        signal: terminal.signal,
+      };
       const values = await resolveRelative(command, given.slice(0, -1), serverNowMs);
       // To TypeScript, a slice of a tuple is an array.
       await run(context, ...(values as Given));

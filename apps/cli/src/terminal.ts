@@ -276,14 +276,17 @@ export class Output {
     else this.note(`Warning: ${message}`);
   }
 
+  get canAsk(): boolean {
+    return this.terminal.stdin.isTTY === true && this.terminal.stderr.isTTY === true;
+  }
+
   /** Asks for a yes, or for `count` to be typed. Throws a CommandError for a no, after a signal, and without a terminal. */
   async confirm(question: string, { yes }: ConfirmOptions, count?: number): Promise<void> {
     const interrupted = new CommandError('Interrupted. Nothing was changed.', exitCodes.interrupted);
     if (this.terminal.signal.aborted) throw interrupted;
     if (yes === true) return;
     const { stdin, stderr, signal } = this.terminal;
-    if (stdin.isTTY !== true || stderr.isTTY !== true)
-      throw usageError(`${question} There is no terminal to confirm on: use --yes.`);
+    if (!this.canAsk) throw usageError(`${question} There is no terminal to confirm on: use --yes.`);
     const hint = count === undefined ? '[y/N]' : `Type ${count} to confirm:`;
     const prompt = createInterface({ input: stdin, output: stderr });
     try {

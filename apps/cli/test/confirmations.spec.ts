@@ -1,5 +1,6 @@
 import { PassThrough } from 'node:stream';
 import { describe, expect, it } from '@jest/globals';
+import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
@@ -103,5 +104,56 @@ describe('The command line', () => {
     expect((await cli.run(['dead', 'export', ...search])).stderr).toContain('Exported 3 dead tasks');
     expect(await cli.json('dead', 'restart', ...search, '--first', '1', '--yes')).toMatchObject({ done: 1 });
     expect(await cli.json('dead', 'delete', ...search, '--yes')).toMatchObject({ done: 2 });
+  });
+});
+
+it('An export names the time with which a deletion leaves out later deaths', async () => {
+  const queue = await calls.makeQueue();
+  await makeDead(calls, queue, repeat(2));
+  const [, to] = /--to (\S+)/.exec((await cli.run(['dead', 'export', '-q', queue])).stderr);
+  await makeDead(calls, queue, [{}]);
+  expect(await cli.json('dead', 'delete', '-q', queue, '--to', to, '--yes')).toMatchObject({ done: 2 });
+});
+
+describe('The hold of somebody else', () => {
+  const holdOf = async (threadId) => (await calls.thread(threadId)).hold;
+
+  it.each(['release', 'hold --reason mine'])(
+    'is shown before threads %s, which ends no later hold',
+    async (command) => {
+      const queue = await calls.makeQueue();
+      await calls.enqueue(queue, { threadId: queue });
+      const colleague = new TaskCalls(await callerForQueues(spool, ['*']));
+      await colleague.command(queue, 'hold', { reason: 'Under review' });
+
+      const { code, shown } = await answer(`threads ${command} ${queue}`, 'y', () =>
+        colleague.command(queue, 'hold', { reason: 'FRAUD' }),
+      );
+
+      expect([code, shown]).toEqual([
+        1,
+        expect.stringMatching(/Under review\. Go on\?.*new hold meanwhile/s),
+      ]);
+      expect(await holdOf(queue)).toMatchObject({ reason: 'FRAUD' });
+      expect((await answer(`threads ${command} ${queue}`, 'y')).code).toBe(0);
+    },
+  );
+
+  it('is not dropped if another task has died since the question', async () => {
+    const queue = await calls.makeQueue({ onDeath: 'hold' });
+    const [id] = await makeDead(calls, queue, [{ threadId: queue }]);
+    const { code, shown } = await answer(`threads resolve ${queue} drop`, 'y', async () => {
+      await calls.command(queue, 'resolve', { action: 'skip' });
+      await makeDead(calls, queue, [{ threadId: queue }]);
+    });
+    expect([code, shown]).toEqual([1, expect.stringContaining(`task ${id} died`)]);
+    expect(await calls.deadTasks({ queue })).toHaveLength(2);
+  });
+
+  it('differs from the hold of a script, which it releases unasked on a terminal', async () => {
+    const [stdin, stderr] = [0, 1].map(() => Object.assign(new PassThrough(), { isTTY: true }));
+    await cli.run(['threads', 'hold', 'own', '--reason', 'deploy']);
+    const { stdout } = await cli.runWith(['threads', 'release', 'own'], { stdin: stdin.end(), stderr });
+    expect(stdout).toBe('own is released.\n');
   });
 });

@@ -108,7 +108,13 @@ describe('spool dead export', () => {
     const file = path.join(folder(), 'kept.jsonl');
     await writeFile(file, 'before');
     let [type, body] = ['application/jsonl', '{"id":"1"}\n{"id"'];
-    const proxy = createServer((_, response) => response.writeHead(200, { 'content-type': type }).end(body));
+    const proxy = createServer(({ url }, response) =>
+      url.includes('/export')
+        ? response.writeHead(200, { 'content-type': type }).end(body)
+        : response
+            .writeHead(200, { 'content-type': 'application/json' })
+            .end('{"items":[],"nextCursor":null}'),
+    );
     await once(proxy.listen(0, '127.0.0.1'), 'listening');
     try {
       const url = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;

@@ -27,12 +27,12 @@ it('Ages become times that stay within those of the search', () => {
 describe('A confirmed operation', () => {
   const refusing = (code, path) => ({
     create: () =>
-      Promise.reject(Object.assign(new Error('refused'), { code, errors: [{ path, message: '' }] })),
+      Promise.reject(Object.assign(new Error('refused'), { code, errors: [{ path, message: 'Too many' }] })),
   });
   const request = { action: 'restart', filter: {}, maxCount: 3 };
 
-  it('resolves to null if it would select more', async () => {
-    expect(await createConfirmed(refusing('conflict', '/maxCount'), request)).toBeNull();
+  it.each(['/maxCount', '/previewedAt'])('resolves to the reason of a conflict with %s', async (path) => {
+    expect(await createConfirmed(refusing('conflict', path), request)).toBe('Too many');
   });
 
   it.each([

@@ -4,6 +4,7 @@ import { limits } from './limits.js';
 import type { OperationPreview } from './operation-preview.js';
 import { actionTraits, coversEverything, type OperationAction, unitOf } from './operation.js';
 import { problem } from './problem.js';
+import { compileFilter, enqueueTimesOf } from './search.js';
 
 interface Planned {
   readonly action: OperationAction;
@@ -30,25 +31,58 @@ export const describeReturning = ({ mayReturn = 0 }: Pick<OperationPreview, 'may
     ? null
     : `That includes ${counted(mayReturn, 'task that is', 'tasks that are')} running or being retried. Such a task is changed only if it matches when the operation starts.`;
 
+type Time = string | Date;
+
+/** An invalid `to` stays, so that Spool refuses it. */
+const earlierOf = <To extends Time>(to: To | undefined, end: string): To | string =>
+  to === undefined || new Date(to) > new Date(end) ? end : to;
+
+/** Limits a request to the tasks or threads that its preview showed. */
+export const asPreviewed = <Request extends { readonly filter: { readonly to?: Time | undefined } }>(
+  request: Request,
+  { takenAt, eligible }: OperationPreview,
+) => {
+  const filter = { ...request.filter, to: earlierOf(request.filter.to, takenAt) };
+  return { ...request, filter, maxCount: eligible, previewedAt: takenAt };
+};
+
+interface DeadTaskList {
+  list(query: { limit: number }): AsyncIterable<{ readonly diedAt: string }>;
+}
+
+/**
+ * Returns the `to` of an export, with which a later deletion selects no other tasks. It follows the latest death,
+ * because no clock of a client is exact enough. It also fixes an age in the search.
+ */
+export const readExportEnd = async <To extends Time>(
+  deadTasks: DeadTaskList,
+  { q = '', to }: { readonly q?: string | undefined; readonly to?: To | undefined },
+  nowMs: number,
+): Promise<To | string | undefined> => {
+  for await (const { diedAt } of deadTasks.list({ limit: 1 })) {
+    const { to: searchEndMs = Infinity } = enqueueTimesOf(compileFilter(q).values, nowMs);
+    return earlierOf(to, new Date(Math.min(Date.parse(diedAt) + 1, searchEndMs)).toISOString());
+  }
+  return to;
+};
+
 export const describeExcess = (action: OperationAction, maxCount: number): string =>
   `The filter now selects more than the confirmed ${counted(maxCount, unitOf(action))}. Nothing was changed.`;
 
 const issuesOfProblem = problem.pick({ code: true, errors: true });
 
-const exceedsMax = (error: unknown): boolean => {
-  const { code, errors = [] } = issuesOfProblem.safeParse(error).data ?? {};
-  return code === 'conflict' && errors.length === 1 && errors[0]?.path === '/maxCount';
-};
+const previewPaths = new Set(['/maxCount', '/previewedAt']);
 
-/** Creates an operation. Resolves to null, and changes nothing, if it would select more than its `maxCount`. */
+/** Creates an operation. If it would select more than its preview showed, nothing changes, and it resolves to the reason. */
 export const createConfirmed = async <Request extends Planned, Created>(
   operations: { create(request: Request, options: { timeoutMs: number }): Promise<Created> },
   request: Request,
-): Promise<Created | null> => {
+): Promise<Created | string> => {
   try {
     return await operations.create(request, { timeoutMs: selectionTimeoutMs });
   } catch (error) {
-    if (exceedsMax(error)) return null;
+    const { code, errors: [issue] = [] } = issuesOfProblem.safeParse(error).data ?? {};
+    if (code === 'conflict' && issue !== undefined && previewPaths.has(issue.path)) return issue.message;
     throw error;
   }
 };

@@ -37,6 +37,7 @@ export * from './proxy-environment.js';
 export * from './queue-settings.js';
 export * from './queue.js';
 export { mergeQueuePatch } from './queue-patch.js';
+export * from './ran-past.js';
 export * from './recent-errors.js';
 export * from './retry-after.js';
 export * from './route.js';

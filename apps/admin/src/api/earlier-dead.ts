@@ -1,25 +1,8 @@
 import { limits, type OperationPreview } from '@spool/contracts';
-import { useQuery } from '@tanstack/react-query';
 import { client } from './client.js';
 
 /** The threads in which a task stays dead that ran before a restarted one. */
 export type EarlierDead = NonNullable<OperationPreview['earlierDead']>;
-
-/** What a restart or a retry of some tasks would leave dead before them; null for nothing. */
-export const findEarlierDead = async (
-  ids: readonly string[],
-  action: 'restart' | 'retry-now' = 'restart',
-): Promise<EarlierDead | null> =>
-  (await client.operations.preview({ action, filter: { ids: [...ids] } }, { limit: 1 })).earlierDead ?? null;
-
-/** The same for one task, read once. */
-export const useEarlierDead = (id: string) =>
-  useQuery({
-    queryKey: ['operations', 'earlier-dead', id],
-    queryFn: () => findEarlierDead([id]),
-    gcTime: 0,
-    meta: { isLive: false },
-  });
 
 /** Returns a lookup of the scope of a queue's threads: the queue itself, or null for the installation. It reads each queue once. */
 export const threadScopes = () => {

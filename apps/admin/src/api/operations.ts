@@ -1,6 +1,8 @@
 import {
   createConfirmed,
   describePending,
+  describeRanPast,
+  previewPageOf,
   selectionTimeoutMs,
   type Operation,
   type OperationDetail,
@@ -11,7 +13,6 @@ import {
 import { useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { z } from 'zod';
 import { client, idOf, useChange, type Reasoned } from './client.js';
-import { findEarlierDead } from './earlier-dead.js';
 import { pageSize, useLiveList } from './live/live-list.js';
 import type { LiveScope } from './live/live-updates.js';
 
@@ -83,11 +84,15 @@ export const usePreview = (operation: NewOperation) =>
     meta: { isLive: false },
   });
 
+/** The first page of a preview. */
+const previewOf = (operation: NewOperation, options?: { signal: AbortSignal }): Promise<OperationPreview> =>
+  client.operations.preview(operation, previewPageOf(operation.action), options);
+
 /** The first page of a preview, read anew whenever it is shown. */
 export const useFreshPreview = (operation: NewOperation) =>
   useQuery({
     queryKey: ['operations', 'fresh-preview', operation],
-    queryFn: ({ signal }) => client.operations.preview(operation, { limit: 1 }, { signal }),
+    queryFn: ({ signal }) => previewOf(operation, { signal }),
     gcTime: 0,
     meta: { isLive: false },
   });
@@ -132,7 +137,7 @@ const pollWhile = async (
 
 const isRunning = ({ state }: Operation): boolean => state === 'running';
 
-/** Creates an operation, which runs on the server. Resolves to null if it would select more than its `maxCount`. */
+/** Creates an operation, which runs on the server. Resolves to the reason if it would select more than its preview. */
 export const useCreateOperation = () =>
   useChange((operation: NewOperation) => {
     // The operator has seen the preview of this filter. The client would refuse its unset members in a final action.
@@ -167,27 +172,24 @@ const followRestart = async (ids: readonly string[], created: Operation): Promis
   return { operation, ids, newId: page?.items[0]?.newId ?? null };
 };
 
-/** The tasks of a restart, and what to do when earlier tasks of their threads are dead: ask, or ignore them. */
+/** The tasks of a restart, and what to do when its preview has warnings: ask, or ignore them. */
 export interface RestartRequest extends Reasoned {
   readonly ids: readonly string[];
-  readonly earlier: 'ask' | 'ignore';
+  readonly warnings: 'ask' | 'ignore';
 }
 
 /** Resolves to the preview of a restart if it has a warning, and to null if the restart needs no question. */
 const findWarnings = async (ids: readonly string[]): Promise<OperationPreview | null> => {
-  const preview = await client.operations.preview(
-    { action: 'restart', filter: { ids: [...ids] } },
-    { limit: 1 },
-  );
+  const preview = await previewOf({ action: 'restart', filter: { ids: [...ids] } });
   if (preview.eligible === 0) throw notRestarted(ids, preview);
-  return (preview.earlierDead ?? preview.sideEffects) === undefined ? null : preview;
+  return (preview.earlierDead ?? preview.sideEffects ?? describeRanPast(preview)) === null ? null : preview;
 };
 
 /** Restarts selected dead tasks as new arrivals (R9). When there is something to ask, nothing is restarted. */
 export const useRestartTasks = () =>
-  useChange(async ({ ids, earlier, ...reason }: RestartRequest) => {
-    const warnings = earlier === 'ask' ? await findWarnings(ids) : null;
-    if (warnings !== null) return warnings;
+  useChange(async ({ ids, warnings, ...reason }: RestartRequest) => {
+    const preview = warnings === 'ask' ? await findWarnings(ids) : null;
+    if (preview !== null) return preview;
     const created = await client.operations.create({
       action: 'restart',
       filter: { ids: [...ids] },
@@ -220,13 +222,17 @@ export const undoOperation = async (id: string, describe: (undone: Operation) =>
 };
 
 /**
- * Makes failed tasks due at once, with the other failed tasks of their threads; resolves when that is done. Where they
- * would pass a dead task, it changes nothing and resolves to null.
+ * Makes failed tasks due at once, and resolves when that is done. If they would pass a dead task, or take other failed
+ * tasks of their threads along (R30), it changes nothing and resolves to null.
  */
 export const useRetryNow = () =>
   useChange(async (ids: readonly string[]) => {
-    if ((await findEarlierDead(ids, 'retry-now')) !== null) return null;
-    const created = await client.operations.create({ action: 'retry-now', filter: { ids: [...ids] } });
+    const request: NewOperation = { action: 'retry-now', filter: { ids: [...ids] } };
+    const { earlierDead, eligible, sample = [] } = await previewOf(request);
+    const hasOthers = eligible > ids.length || sample.some(({ id }) => !ids.includes(id ?? ''));
+    if (earlierDead !== undefined || hasOthers) return null;
+    const created = await createConfirmed(client.operations, { ...request, maxCount: ids.length });
+    if (typeof created === 'string') return null;
     if (created.total === 0) throw new Error('The selected tasks are no longer waiting for a retry.');
     return await pollWhile(created, isRunning);
   });

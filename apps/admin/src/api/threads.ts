@@ -6,6 +6,7 @@ import {
   type routes,
   type TaskSummary,
   type ThreadHistory,
+  type ThreadHold,
   type ThreadMember,
   type ThreadRun,
   type ThreadStripPage,
@@ -99,18 +100,15 @@ export const useHold = ({ threadId, queue }: ThreadKey) =>
     client.threads.hold(threadId, { queue, ...request }),
   );
 
-/** Ends a hold: by a release, or by a decision about the dead task. */
-export const useEndHold = ({ threadId, queue }: ThreadKey, deadTaskId: string | undefined) =>
-  useChange(
-    ({
-      action,
-      ...reason
-    }: Reasoned & { readonly action: Resolution | 'release' }): Promise<{
-      readonly newId?: string | undefined;
-    }> =>
-      action === 'release'
-        ? client.threads.release(threadId, { queue, ...reason }).then(() => ({}))
-        : client.threads.resolve(threadId, { queue, action, deadTaskId, ...reason }),
+/** The hold that the operator saw: that of a dead task, or one that somebody placed. */
+export type SeenHold = ThreadHold | { readonly deadTaskId: string };
+
+/** Ends a hold: by a release, or by a decision about the dead task. Spool refuses to end any other hold. */
+export const useEndHold = ({ threadId, queue }: ThreadKey, hold: SeenHold) =>
+  useChange(({ action, ...reason }: Reasoned & { readonly action: Resolution | 'release' }) =>
+    action === 'release'
+      ? client.threads.release(threadId, { queue, heldAt: 'heldAt' in hold ? hold.heldAt : null, ...reason })
+      : client.threads.resolve(threadId, { queue, action, deadTaskId: hold.deadTaskId, ...reason }),
   );
 
 /** A dead task that holds its thread. */

@@ -44,11 +44,14 @@ const progressOf = (count: number, total: number | undefined, onCancel: () => vo
 /** The exports in progress, so that a double click starts only one. */
 const running = new Set<string>();
 
-/** Reads all rows and then saves the file. It keeps only the lines of each page, in a blob outside the page's heap. */
-export const exportCsv = async <Row,>(request: CsvExport<Row>): Promise<void> => {
+/**
+ * Reads all rows, saves the file, and resolves to whether it has. It keeps only the lines of each page, in a blob
+ * outside the page's heap.
+ */
+export const exportCsv = async <Row,>(request: CsvExport<Row>): Promise<boolean> => {
   const { fileName, selection, columns, read, total, describeGaps } = request;
   const key = JSON.stringify([fileName, selection]);
-  if (running.has(key)) return;
+  if (running.has(key)) return false;
   running.add(key);
   const controller = new AbortController();
   const cancel = () => controller.abort();
@@ -78,9 +81,11 @@ export const exportCsv = async <Row,>(request: CsvExport<Row>): Promise<void> =>
     const gaps = describeGaps?.(count) ?? null;
     if (gaps === null) showSuccess(`${saved}.`);
     else showFailure(`${saved}, with gaps`, new Error(gaps));
+    return true;
   } catch (error) {
     if (controller.signal.aborted) showSuccess('The export was cancelled, and nothing was saved.');
     else showFailure('Nothing was exported', errorOf(error));
+    return false;
   } finally {
     notifications.hide(id);
     running.delete(key);

@@ -1,15 +1,23 @@
-import { counted, type DeathHold, type Resolution } from '@spool/contracts';
-import type { ReactNode } from 'react';
+import { counted, type DeathHold, type Resolution, type ThreadHold } from '@spool/contracts';
+import { useState, type ReactNode } from 'react';
 import type { Reasoned } from '../../api/client.js';
 import { useMissingPermission } from '../../api/session.js';
-import { useDropTasks, useEndHold, type HoldingTask, type ThreadKey } from '../../api/threads.js';
+import {
+  useDropTasks,
+  useEndHold,
+  type HoldingTask,
+  type SeenHold,
+  type ThreadKey,
+} from '../../api/threads.js';
 import { ActionButton, ConfirmedAction, type ActionButtonProps } from '../../ui/buttons/buttons.js';
 import { useReason } from '../../ui/forms/reason-field.js';
 import { releaseEdits } from '../../ui/forms/unsaved-edits.js';
+import { IsolatedText } from '../../ui/text/text.js';
+import { RelativeTime } from '../../ui/time/time.js';
 import { TaskLink, ThreadLink } from '../addresses/links.js';
 import { showFailure, showSuccess } from '../changes/toasts.js';
 import { type NamedTask, taskNameAndId } from '../tasks/task-name.js';
-import { EarlierDeadNotice } from './earlier-dead.js';
+import { RestartOrderNotice } from './earlier-dead.js';
 import { Forecast } from './forecast.js';
 import '../../ui/page/notice.css';
 
@@ -30,6 +38,16 @@ export const threadOf = ({ threadId, queue }: DeathHold): ThreadKey => ({
   queue: queue ?? undefined,
 });
 
+/** Who has placed a hold, when and why. */
+export const HoldText = ({ hold: { heldBy, heldAt, reason } }: { readonly hold: ThreadHold }) => (
+  <p className="dialog-text">
+    Held by <IsolatedText text={heldBy} /> <RelativeTime at={heldAt} />:{' '}
+    <strong>
+      <IsolatedText text={reason} />
+    </strong>
+  </p>
+);
+
 const endings = {
   release: { label: 'Release', text: 'The thread goes on.' },
   retry: { label: 'Restart in front', text: 'The dead task runs first, with a new id and fresh attempts.' },
@@ -42,7 +60,7 @@ const endings = {
 
 interface EndHoldActionProps extends Pick<ActionButtonProps, 'name' | 'variant' | 'size'> {
   readonly thread: ThreadKey;
-  readonly deadTaskId: string | undefined;
+  readonly hold: SeenHold;
   /** The dead task, whose name the dialog then shows. */
   readonly task?: NamedTask | undefined;
   readonly action: Resolution | 'release';
@@ -54,14 +72,17 @@ interface EndHoldActionProps extends Pick<ActionButtonProps, 'name' | 'variant' 
 /** Ends the hold of a thread after a forecast (R22, R23). */
 export const EndHoldAction = ({
   thread,
-  deadTaskId,
+  hold,
   task,
   action,
   text,
   onEnded,
   ...button
 }: EndHoldActionProps) => {
-  const end = useEndHold(thread, deadTaskId);
+  // The question is about the hold at the time of the click, so a live update must not replace it.
+  const [seen, setSeen] = useState(hold);
+  const { deadTaskId } = seen;
+  const end = useEndHold(thread, seen);
   const reason = useReason();
   const { label } = endings[action];
   return (
@@ -74,6 +95,7 @@ export const EndHoldAction = ({
       isDestructive={action === 'drop'}
       disabledReason={useMissingPermission('operate')}
       isBusy={end.isPending}
+      onOpen={() => setSeen(hold)}
       onConfirm={(close) =>
         end.run(
           { action, ...reason.members },
@@ -98,9 +120,10 @@ export const EndHoldAction = ({
         )
       }
     >
+      {action === 'release' && 'heldAt' in seen && <HoldText hold={seen} />}
       {text ?? endings[action].text}
       {action === 'retry' && deadTaskId !== undefined && (
-        <EarlierDeadNotice id={deadTaskId} reason={reason.members} />
+        <RestartOrderNotice id={deadTaskId} reason={reason.members} />
       )}
       <Forecast request={{ action, ...thread }} />
       {reason.field}
@@ -109,13 +132,16 @@ export const EndHoldAction = ({
 };
 
 /** Ends the hold of a dead task that can no longer be restarted or dropped. */
-export const SkipGoneAction = (
-  props: Pick<EndHoldActionProps, 'thread' | 'size'> & { readonly deadTaskId: string },
-) => (
+export const SkipGoneAction = ({
+  deadTaskId,
+  ...props
+}: Pick<EndHoldActionProps, 'thread' | 'size'> & { readonly deadTaskId: string }) => (
   <EndHoldAction
+    key={deadTaskId}
     {...props}
+    hold={{ deadTaskId }}
     action="skip"
-    text={`The thread goes on without task ${props.deadTaskId}, which is gone.`}
+    text={`The thread goes on without task ${deadTaskId}, which is gone.`}
   />
 );
 

@@ -1,14 +1,40 @@
-import { counted } from '@spool/contracts';
+import { counted, describeRanPast, type OperationPreview } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { Reasoned } from '../../api/client.js';
-import { useEarlierDead, type EarlierDead } from '../../api/earlier-dead.js';
+import type { EarlierDead } from '../../api/earlier-dead.js';
+import { useFreshPreview } from '../../api/operations.js';
+import { useNamedQueues } from '../../api/queue-names.js';
+import type { ThreadKey } from '../../api/threads.js';
 import { releaseEdits } from '../../ui/forms/unsaved-edits.js';
-import { IsolatedText } from '../../ui/text/text.js';
+import { IsolatedText, visibleNode } from '../../ui/text/text.js';
 import { TaskLink, ThreadLink } from '../addresses/links.js';
 import { PartUnknown } from '../reads/query-result.js';
 import '../../ui/page/notice.css';
 
 const shownThreads = 3;
+
+/** A queue with its own threads can have a thread of the same id as another queue, so its plan names the queue. */
+const WholeThreadLink = ({
+  threadId,
+  queue,
+  reason,
+}: ThreadKey & Pick<EarlierDeadWarningProps, 'reason'>) => {
+  const { threadScope } = useNamedQueues().data?.items.find(({ name }) => name === queue) ?? {};
+  return (
+    <Link
+      to="/dlq/plan"
+      search={{
+        action: 'restart',
+        thread: threadId,
+        queue: threadScope === 'queue' ? queue : undefined,
+        ...reason,
+      }}
+      onClick={() => reason !== undefined && releaseEdits('dialog')}
+    >
+      Restart the whole thread in order
+    </Link>
+  );
+};
 
 interface EarlierDeadWarningProps {
   readonly earlier: EarlierDead;
@@ -46,15 +72,7 @@ export const EarlierDeadWarning = ({
             </>
           )}{' '}
           ran earlier in thread <ThreadLink threadId={threadId} queue={queue} />.{' '}
-          {hasLinks && (
-            <Link
-              to="/dlq/plan"
-              search={{ action: 'restart', thread: threadId, ...reason }}
-              onClick={() => reason !== undefined && releaseEdits('dialog')}
-            >
-              Restart the whole thread in order
-            </Link>
-          )}
+          {hasLinks && <WholeThreadLink threadId={threadId} queue={queue} reason={reason} />}
         </p>
       ))}
       {threadCount > shownThreads && (
@@ -67,12 +85,29 @@ export const EarlierDeadWarning = ({
   </section>
 );
 
-/** The warning for the restart of one task, if it applies. */
-export const EarlierDeadNotice = ({
+/** Warns that restarted tasks would run after later tasks of their threads. */
+export const LaterTasksWarning = ({ preview }: { readonly preview: OperationPreview }) => {
+  const warning = describeRanPast(preview);
+  return (
+    warning !== null && (
+      <section className="hold-notice" aria-label="Later tasks">
+        <p>{visibleNode(warning)}</p>
+      </section>
+    )
+  );
+};
+
+/** The warnings that the restart of one task changes the order of its thread. */
+export const RestartOrderNotice = ({
   id,
   reason,
 }: { readonly id: string } & Pick<EarlierDeadWarningProps, 'reason'>) => {
-  const { data, error } = useEarlierDead(id);
+  const { data, error } = useFreshPreview({ action: 'restart', filter: { ids: [id] } });
   if (data === undefined) return error !== null && <PartUnknown name="Earlier dead tasks" error={error} />;
-  return data !== null && <EarlierDeadWarning earlier={data} reason={reason} />;
+  return (
+    <>
+      {data.earlierDead !== undefined && <EarlierDeadWarning earlier={data.earlierDead} reason={reason} />}
+      <LaterTasksWarning preview={data} />
+    </>
+  );
 };

@@ -14,7 +14,7 @@ import { PartResult } from '../reads/query-result.js';
 import { DifferenceView } from '../tasks/difference-view.js';
 import { findPayloadIssue } from '../tasks/payload-issue.js';
 import { type NamedTask, taskNameAndId } from '../tasks/task-name.js';
-import { EarlierDeadNotice } from './earlier-dead.js';
+import { RestartOrderNotice } from './earlier-dead.js';
 import { Forecast } from './forecast.js';
 import { RestartedTask } from './task-restart.js';
 import '../../ui/page/notice.css';
@@ -113,7 +113,7 @@ const PayloadForm = ({ task, isDeleted, onDone }: PayloadFormProps) => {
               The task was not restarted. {inConsoleWords(outcome.detail)}
             </p>
           )}
-          <EarlierDeadNotice id={id} />
+          <RestartOrderNotice id={id} />
           <Forecast request={{ action: 'restart', ids: [id] }} />
         </>
       )}

@@ -1,6 +1,6 @@
 /**
- * A retry of a whole queue or of a filter always shows a preview first. Any other retry shows one only if a task would
- * overtake an earlier task that is dead.
+ * A retry of a whole queue or of a filter always shows a preview first. Any other retry shows one only if it would
+ * change further tasks, or if a task would overtake an earlier task that is dead.
  */
 import { counted, formatCount, type Operation, type TaskSummary } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
@@ -32,7 +32,7 @@ interface RetryNowActionProps extends Pick<ActionButtonProps, 'isHidden' | 'size
   readonly onRetried?: () => void;
 }
 
-/** Ends the backoff of some tasks and of their threads, and the toast offers an undo. Behind a dead task it opens the plan. */
+/** Ends the backoff of some tasks, and the toast offers an undo. */
 export const RetryNowAction = ({ ids, onRetried, ...button }: RetryNowActionProps) => {
   const retry = useRetryNow();
   const navigate = useNavigate();

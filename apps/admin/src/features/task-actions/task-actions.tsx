@@ -202,7 +202,7 @@ const DeleteAction = ({ task, onDeleted }: TaskActionsProps) => {
 };
 
 const CancelOrRestoreAction = ({ task }: TaskProps) => {
-  const { id, state, joinId, expiresAt } = task;
+  const { id, state, joinId, expiresAt, supersededBy } = task;
   const missing = useMissingPermission('operate');
   const change = useCancelOrRestore(id);
   if (state !== 'ENQUEUED' && state !== 'CANCELLED') return null;
@@ -219,8 +219,9 @@ const CancelOrRestoreAction = ({ task }: TaskProps) => {
       notify: (isDone) => showSuccess(`Task ${id} is ${isDone ? done : `being ${done}`}`),
       notifyFailure: (error) => showFailure(`Task ${id} was not ${done}`, error),
     });
-  // Only a join or an expiry can make the change irreversible.
-  if ((joinId ?? expiresAt) === undefined) return <ActionButton {...button} onClick={() => run()} />;
+  // Only a join, an expiry or a newer task gives the change side effects.
+  if ((joinId ?? expiresAt ?? supersededBy) === undefined)
+    return <ActionButton {...button} onClick={() => run()} />;
   const verb = action === 'cancel' ? 'Cancel' : 'Restore';
   return (
     <ConfirmedAction

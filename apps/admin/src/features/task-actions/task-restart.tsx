@@ -26,16 +26,18 @@ import { TaskLink } from '../addresses/links.js';
 import { showFailure, showUndoable } from '../changes/toasts.js';
 import { SideEffectsWarning } from '../operations/side-effects.js';
 import { type NamedTask, taskNameAndId } from '../tasks/task-name.js';
-import { EarlierDeadWarning } from './earlier-dead.js';
+import { EarlierDeadWarning, LaterTasksWarning } from './earlier-dead.js';
 
 const describeUndo = ({ undone, done, verified: { deleted } }: Operation, ids: readonly string[]): string => {
   if (ids.length === 1) {
     const [id = ''] = ids;
     if (deleted === 1) return `The restart of task ${id} had been cancelled or deleted, so nothing changed`;
-    return undone === 1 ? `Task ${id} is dead again` : `Task ${id} had already started and stays restarted`;
+    return undone === 1
+      ? `Task ${id} is dead again`
+      : `Task ${id} stays restarted: it has started, or its thread is held`;
   }
   const gone = deleted === 0 ? '' : `, ${deleted} had been cancelled or deleted`;
-  const kept = done === deleted ? '' : `, ${done - deleted} had already started`;
+  const kept = done === deleted ? '' : `, ${done - deleted} had already started or are held`;
   return `${counted(undone, 'task is', 'tasks are')} dead again${gone}${kept}`;
 };
 
@@ -117,6 +119,7 @@ const RestartQuestion = ({ preview, subject, isBusy, ids, onRestart, onClose }: 
   return (
     <div ref={guardDialogForm}>
       <SideEffectsWarning sentences={describeSideEffects(preview)} />
+      <LaterTasksWarning preview={preview} />
       {earlier !== undefined && (
         <>
           <EarlierDeadWarning earlier={earlier} hasLinks={false} />
@@ -160,9 +163,9 @@ export const RestartButton = ({ ids, task, onRestarted, ...button }: RestartButt
   const [preview, setPreview] = useState<OperationPreview | null>(null);
   const subject = ids.length === 1 ? `task ${ids.join()}` : counted(ids.length, 'task');
   const close = () => setPreview(null);
-  const run = (choice: RestartRequest['earlier'], reason: Reasoned = {}) =>
+  const run = (warnings: RestartRequest['warnings'], reason: Reasoned = {}) =>
     restart.run(
-      { ids, earlier: choice, ...reason },
+      { ids, warnings, ...reason },
       {
         onSuccess: (result) => {
           setPreview('operation' in result ? null : result);

@@ -28,6 +28,7 @@ import {
   describeExplanation,
   describeNextStep,
   describeOwnBackoff,
+  describeReplacement,
 } from '../tasks/explanation.js';
 import { formatCurl } from '../tasks/task-curl.js';
 import { DeathCause, lastErrorOf } from '../tasks/task-error.js';
@@ -59,7 +60,12 @@ const ExplanationText = ({ task }: TaskProps) => {
     <section className="explanation" aria-label="Explanation">
       <IconHelpCircle size={16} stroke={1.5} aria-hidden />
       <span>
-        <AuthoredText text={task.expired === true ? describeExpiry(task, context.nowMs) : explained} />
+        <AuthoredText
+          text={
+            describeReplacement(task) ??
+            (task.expired === true ? describeExpiry(task, context.nowMs) : explained)
+          }
+        />
         {hasChain(task) && <ChainSummary id={id} />}
       </span>
     </section>
@@ -192,7 +198,7 @@ interface TaskViewProps extends TaskProps {
 const TaskHold = ({ task, onDeleted }: Pick<TaskViewProps, 'task' | 'onDeleted'>) => {
   const { id, holds } = task;
   if (holds === undefined) return null;
-  const hold = { thread: threadOf(holds), deadTaskId: id, task };
+  const hold = { thread: threadOf(holds), hold: { deadTaskId: id }, task };
   return (
     <HoldNotice
       label="Hold"

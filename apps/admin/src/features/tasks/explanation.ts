@@ -164,3 +164,9 @@ export const describeExpiry = ({ state, attempt, expiresAt }: TaskSummary, nowMs
 /** Describes the backoff of a task whose explanation is about the tasks in front of it. */
 export const describeOwnBackoff = ({ attempt, scheduledAt }: TaskSummary, nowMs: number): string =>
   `Attempt ${attempt} failed, and its retry is due${timeLabel(scheduledAt, nowMs)}.`;
+
+/** Describes a cancelled or dead task that a newer task has replaced (D5). */
+export const describeReplacement = ({ state, supersededBy }: TaskSummary): string | undefined =>
+  supersededBy !== undefined && (state === 'CANCELLED' || state === 'DEAD')
+    ? `The newer task ${supersededBy} has replaced it.`
+    : undefined;

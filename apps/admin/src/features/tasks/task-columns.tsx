@@ -1,11 +1,12 @@
 import type { FoundTask, TaskFilter, TaskSummary } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
+import { shortenId } from '../../ui/format.js';
 import { ageColumn, typeColumnOf, timeColumn, type Column } from '../../ui/tables/columns.js';
 import { Dash } from '../../ui/text/text.js';
-import { queueColumn, threadColumn } from '../addresses/links.js';
+import { queueColumn, TaskLink, threadColumn } from '../addresses/links.js';
 import { ErrorCause, errorColumnOf } from '../errors/error-cause.js';
 import { PayloadExcerpt } from '../search/payload-search.js';
-import { BriefTaskBadge } from './task-status.js';
+import { BriefTaskBadge, TaskBadge, taskStatusLabel } from './task-status.js';
 
 const OpenLink = ({ id }: { readonly id: string }) => (
   <Link to="/tasks" search={(before) => ({ ...before, open: id })} className="untrusted">
@@ -24,6 +25,33 @@ const state: Column<TaskSummary> = {
   width: 108,
   cell: (row) => <BriefTaskBadge task={row} />,
 };
+
+const successorOf = ({ restartedAs, forwardedAs, supersededBy }: TaskSummary) =>
+  restartedAs ?? forwardedAs ?? supersededBy;
+
+const wordBeforeSuccessor = (row: TaskSummary): string => {
+  if (successorOf(row) !== row.supersededBy) return 'as';
+  return taskStatusLabel(row) === 'superseded' ? 'by' : 'see';
+};
+
+/** The state of a task, with the task that has taken its place. */
+export const outcomeColumn: Column<TaskSummary> = {
+  name: 'Outcome',
+  width: 160,
+  idOf: (row) => shortenId(successorOf(row) ?? ''),
+  widthBeforeId: 126,
+  cell: (row) => (
+    <span className="member">
+      <TaskBadge task={row} />
+      {successorOf(row) !== undefined && (
+        <span>
+          {wordBeforeSuccessor(row)} <TaskLink id={successorOf(row) ?? null} isShort />
+        </span>
+      )}
+    </span>
+  ),
+};
+const stateAndSuccessor = { ...outcomeColumn, name: state.name };
 
 /** The type of a task. */
 export const typeColumn = typeColumnOf<TaskSummary>(({ type }) => type, { showsOnPhone: false });
@@ -97,8 +125,7 @@ const withPayload = [...compact, payload, { ...enqueued, showsOnPhone: false }];
 /** Whether a task is in its queue again after a failed attempt. */
 export const hasFailed = (row: TaskSummary): boolean => row.state === 'ENQUEUED' && row.error !== undefined;
 
-/** The columns of a list of tasks: with the payload that was searched, or with the errors of failing tasks. */
-export const taskColumns = (
+const columnsOf = (
   { values, texts }: TaskFilter,
   rows: readonly TaskSummary[],
 ): readonly Column<FoundTask>[] => {
@@ -112,3 +139,9 @@ export const taskColumns = (
     values.phase === 'backoff' || values.state === 'DEAD' || texts.some(({ field }) => field === 'error');
   return asksForErrors || rows.some(hasFailed) ? withError : usual;
 };
+
+/** The columns of a list of tasks: with the payload that was searched, or with the errors of failing tasks. */
+export const taskColumns = (filter: TaskFilter, rows: readonly TaskSummary[]): readonly Column<FoundTask>[] =>
+  rows.some(({ supersededBy }) => supersededBy !== undefined)
+    ? columnsOf(filter, rows).map((column) => (column === state ? stateAndSuccessor : column))
+    : columnsOf(filter, rows);

@@ -17,7 +17,10 @@ const statusOfState: Record<Exclude<TaskState, 'ENQUEUED'>, TaskStatus> = {
   CANCELLED: 'cancelled',
 };
 
-type StatefulTask = Pick<TaskSummary, 'state' | 'phase' | 'attempt' | 'scheduledAt' | 'expired'>;
+type StatefulTask = Pick<
+  TaskSummary,
+  'state' | 'phase' | 'attempt' | 'scheduledAt' | 'expired' | 'supersededBy'
+>;
 
 type KeyedTask = StatefulTask & Pick<TaskSummary, 'queue' | 'limitKey'>;
 
@@ -37,8 +40,12 @@ export const statusOf = (task: StatefulTask, nowMs = serverNowMs()): TaskStatus 
 export const statusLabel = (status: TaskStatus): string => (status === 'done' ? 'completed' : status);
 
 /** The word for the status of a task. A task that died of its expiry stays `dead`, because it needs an operator. */
-export const taskStatusLabel = (task: StatefulTask, nowMs = serverNowMs()): string =>
-  task.state === 'CANCELLED' && task.expired === true ? 'expired' : statusLabel(statusOf(task, nowMs));
+export const taskStatusLabel = (task: StatefulTask, nowMs = serverNowMs()): string => {
+  if (task.state === 'CANCELLED' && task.expired === true) return 'expired';
+  return task.state === 'CANCELLED' && task.supersededBy !== undefined
+    ? 'superseded'
+    : statusLabel(statusOf(task, nowMs));
+};
 
 /** What the phases of an enqueued task mean. */
 export const phaseMeanings: Readonly<Record<TaskPhase, string>> = {

@@ -140,7 +140,7 @@ const Remedy = ({ strip }: StripProps) => {
   if (front === null && strip.front !== null) return null;
   if (hold !== null) {
     const { deadTaskId, deadTaskGone } = hold;
-    const shared = { thread: { threadId, queue: queue ?? undefined }, deadTaskId, size };
+    const shared = { thread: { threadId, queue: queue ?? undefined }, hold, size };
     if (deadTaskId === undefined) return <EndHoldAction {...shared} action="release" />;
     if (deadTaskGone === true) return <SkipGoneAction {...shared} deadTaskId={deadTaskId} />;
     return <EndHoldAction key={deadTaskId} {...shared} task={holdingTaskOf(strip)} action="retry" />;

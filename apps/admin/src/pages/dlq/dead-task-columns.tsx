@@ -8,7 +8,7 @@ import { ErrorAbove, ErrorCause, errorColumnOf } from '../../features/errors/err
 import { comparedTextOf, shortTypeOf, shownHeadline } from '../../features/errors/error-text.js';
 import { describeWaiting, EndHoldAction, threadOf } from '../../features/task-actions/death-hold.js';
 import { RestartRowButton } from '../../features/task-actions/task-restart.js';
-import { formatRoughDuration } from '../../ui/format.js';
+import { formatRoughDuration, shortenId } from '../../ui/format.js';
 import { actionsColumn, ageColumn, type Column } from '../../ui/tables/columns.js';
 import { Name } from '../../ui/text/name.js';
 import { Dash, IsolatedText } from '../../ui/text/text.js';
@@ -37,14 +37,14 @@ interface MarkProps {
   readonly icon: Icon;
   readonly label: string;
   readonly title: string;
-  readonly count?: number;
+  readonly text?: string;
 }
 
 /** A small sign beside a thread. A screen reader gets its words. */
-const Mark = ({ icon: MarkIcon, label, title, count }: MarkProps) => (
+const Mark = ({ icon: MarkIcon, label, title, text }: MarkProps) => (
   <span className="dead-mark" title={title}>
     <MarkIcon size={13} aria-hidden />
-    {count !== undefined && <span aria-hidden>{formatCount(count)}</span>}
+    {text !== undefined && <span aria-hidden>{text}</span>}
     <span className="screen-reader-only">{label}</span>
   </span>
 );
@@ -72,7 +72,7 @@ const TaskCell = ({
       {holds !== undefined && (
         <Mark
           icon={IconLock}
-          count={holds.waiting}
+          text={formatCount(holds.waiting)}
           label={`Holds thread, ${formatCount(holds.waiting)} waiting.`}
           title={`It holds thread ${holds.threadId}, in which ${describeWaiting(holds.waiting)}.`}
         />
@@ -80,7 +80,8 @@ const TaskCell = ({
       {supersededBy !== undefined && (
         <Mark
           icon={IconHistory}
-          label="Superseded."
+          text={`by ${shortenId(supersededBy)}`}
+          label={`Superseded by task ${supersededBy}.`}
           title={`The newer task ${supersededBy} supersedes it.`}
         />
       )}
@@ -162,7 +163,7 @@ const drop = actionsColumn<DeadTask>(
     task.holds !== undefined && (
       <EndHoldAction
         thread={threadOf(task.holds)}
-        deadTaskId={task.id}
+        hold={{ deadTaskId: task.id }}
         task={task}
         action="drop"
         name={`Drop ${task.id}`}

@@ -53,7 +53,7 @@ const MatchActions = ({ search, filterIssue }: FilterProps) => {
         </>
       )}
       {filterIssue === null ? (
-        <ExportMenu filter={deadTaskQueryOf(search)} />
+        <ExportMenu search={search} />
       ) : (
         <ActionButton label="Export" disabledReason={filterIssue} onClick={() => undefined} />
       )}

@@ -1,9 +1,17 @@
 import { NativeSelect } from '@mantine/core';
-import { type DeadTaskGroup, deadTaskGroupSort, deadTaskGroupStatus, formatCount } from '@spool/contracts';
+import {
+  type DeadTaskGroup,
+  deadTaskGroupSort,
+  deadTaskGroupStatus,
+  formatCount,
+  limits,
+} from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
+import { useMemo } from 'react';
 import { useErrorGroupList } from '../../api/dead-tasks.js';
 import { queueColumn } from '../../features/addresses/links.js';
 import { useMayOpen } from '../../features/addresses/page-access.js';
+import { deadTaskFilterOf, type DlqSearch } from '../../features/addresses/search.js';
 import { DeathsSparkline, GroupStatusBadge } from '../../features/error-lists/error-groups.js';
 import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import { errorOfGroup, namesOfError, shownHeadline } from '../../features/errors/error-text.js';
@@ -14,7 +22,7 @@ import { actionsColumn, ageColumn, ageWidth, countColumn, type Column } from '..
 import { useSelection } from '../../ui/tables/selection.js';
 import { RelativeTime } from '../../ui/time/time.js';
 import { DeadSearchBar, type DlqViewProps } from './dead-search-bar.js';
-import { ErrorSelectionBar } from './error-selection-bar.js';
+import { ErrorSelectionBar, matchCountOf } from './error-selection-bar.js';
 
 /** Many errors of a queue have the same class, so only the headline tells them apart. */
 const nameOf = (group: DeadTaskGroup): string => {
@@ -23,23 +31,50 @@ const nameOf = (group: DeadTaskGroup): string => {
   return `${group.rootCause?.type ?? group.errorType ?? 'the error'} in ${group.queue}: ${names.join('. ')}`;
 };
 
-const RestartAllLink = ({ row }: { readonly row: DeadTaskGroup }) =>
-  useMayOpen()('/dlq/plan') && (
-    <Link
-      to="/dlq/plan"
-      search={{ action: 'restart', group: row.group, queue: row.queue }}
-      aria-label={`Restart all ${formatCount(row.count)} of ${nameOf(row)}`}
-    >
-      Restart all…
-    </Link>
-  );
+/** The filter of a row's tasks. An error that was found only by its note has no matches, and leads to all its tasks. */
+const filterOf = ({ group, queue, matches }: DeadTaskGroup, search: DlqSearch) => ({
+  ...(matches?.count === 0 && matches.isExact ? {} : deadTaskFilterOf(search)),
+  group,
+  queue,
+});
 
-const groupColumns: readonly Column<DeadTaskGroup>[] = [
+const RestartLink = ({ row, search }: { readonly row: DeadTaskGroup; readonly search: DlqSearch }) => {
+  const count = matchCountOf(row);
+  const isAll = count === row.count;
+  return (
+    useMayOpen()('/dlq/plan') &&
+    count > 0 && (
+      <Link
+        to="/dlq/plan"
+        search={{ action: 'restart', ...filterOf(row, search) }}
+        aria-label={`Restart ${isAll ? 'all ' : ''}${formatCount(count)} of ${nameOf(row)}`}
+      >
+        {isAll ? 'Restart all…' : 'Restart…'}
+      </Link>
+    )
+  );
+};
+
+const DeadCount = ({ row }: { readonly row: DeadTaskGroup }) => {
+  const count = matchCountOf(row);
+  const isPart = count !== row.count;
+  return (
+    <>
+      <span className={count === 0 ? 'faint' : 'dead-count'}>
+        {formatCount(count)}
+        {isPart && row.matches?.isExact === false && '+'}
+      </span>
+      {isPart && <div className="faint second-line"> of {formatCount(row.count)}</div>}
+    </>
+  );
+};
+
+const columnsOf = (search: DlqSearch): readonly Column<DeadTaskGroup>[] => [
   errorColumnOf(
     (row) => (
       <Link
         to="/dlq"
-        search={{ group: row.group, queue: row.queue }}
+        search={filterOf(row, search)}
         className="error-name"
         title={row.sharedText ?? (row.rootCause ?? row).message}
       >
@@ -64,9 +99,9 @@ const groupColumns: readonly Column<DeadTaskGroup>[] = [
   },
   {
     name: 'Dead',
-    width: 56,
+    width: search.q === undefined ? 56 : 76,
     align: 'end',
-    cell: ({ count }) => <span className={count === 0 ? 'faint' : 'dead-count'}>{formatCount(count)}</span>,
+    cell: (row) => <DeadCount row={row} />,
   },
   countColumn('Threads', ({ threads }) => threads, { width: 68, showsOnPhone: false }),
   ageColumn('Last seen', ({ lastSeenAt }) => lastSeenAt, {
@@ -81,7 +116,7 @@ const groupColumns: readonly Column<DeadTaskGroup>[] = [
       </>
     ),
   }),
-  actionsColumn(94, (row) => row.count > 0 && <RestartAllLink row={row} />, { showsOnPhone: false }),
+  actionsColumn(94, (row) => <RestartLink row={row} search={search} />, { showsOnPhone: false }),
 ];
 
 const statuses = [{ value: '', label: 'Any status' }, ...deadTaskGroupStatus.options];
@@ -96,6 +131,7 @@ export const ErrorGroupList = ({ search, onChange }: DlqViewProps) => {
   const { queue, q, status, order: sort } = search;
   const list = useErrorGroupList({ queue, q, status, sort });
   const selection = useSelection(list, { queue, q, status });
+  const columns = useMemo(() => columnsOf(search), [search]);
   const issues = searchIssuesOf(search).map(({ message }) => message);
   return (
     <>
@@ -121,9 +157,9 @@ export const ErrorGroupList = ({ search, onChange }: DlqViewProps) => {
       </DeadSearchBar>
       {q !== undefined && (
         <p className="group-search-hint faint">
-          This list searches the newest task of each error.{' '}
+          This list searches the newest {formatCount(limits.histogramTextTasks)} dead tasks.{' '}
           <Link to="/dlq" search={{ queue, q, view: 'tasks' }}>
-            Search every dead task, to restart, delete or export the matches
+            Search every dead task
           </Link>
         </p>
       )}
@@ -133,12 +169,12 @@ export const ErrorGroupList = ({ search, onChange }: DlqViewProps) => {
         <LiveTable
           isFullHeight
           label="Errors"
-          columns={groupColumns}
+          columns={columns}
           list={list}
           selection={selection}
           rowName={nameOf}
           {...emptyListOf(search, status !== undefined)}
-          onOpen={(row) => void navigate({ to: '/dlq', search: { group: row.group, queue: row.queue } })}
+          onOpen={(row) => void navigate({ to: '/dlq', search: filterOf(row, search) })}
         />
       )}
       <ErrorSelectionBar

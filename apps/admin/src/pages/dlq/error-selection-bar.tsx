@@ -1,10 +1,13 @@
 import { counted, type DeadTaskGroup, limits } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useMissingPermission } from '../../api/session.js';
-import { groupFilterOf, type DlqSearch } from '../../features/addresses/search.js';
+import { deadTaskFilterOf, type DlqSearch } from '../../features/addresses/search.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
 import { useSelectionAnnouncement } from '../../ui/selection-announcement.js';
 import { ExportMenu } from './export-menu.js';
+
+/** The number of an error's tasks that the search selects. */
+export const matchCountOf = ({ matches, count }: DeadTaskGroup): number => matches?.count ?? count;
 
 interface ErrorSelectionBarProps {
   readonly errors: readonly DeadTaskGroup[];
@@ -22,7 +25,7 @@ const SearchLink = ({ search: { queue, q, status } }: Pick<ErrorSelectionBarProp
   </Link>
 );
 
-/** The actions on all dead tasks of the ticked errors. */
+/** The actions on those dead tasks of the ticked errors that the search selects. */
 export const ErrorSelectionBar = ({
   errors,
   areAllTicked,
@@ -34,28 +37,26 @@ export const ErrorSelectionBar = ({
   const tooMany =
     errors.length > limits.filterValues ? `Select ${limits.filterValues} errors at most.` : null;
   const disabledReason = useMissingPermission('operate') ?? tooMany;
-  const tasks = errors.reduce((sum, { count }) => sum + count, 0);
-  useSelectionAnnouncement(
-    errors.length,
-    `${counted(errors.length, 'error')} with ${counted(tasks, 'task')}`,
-  );
+  const count = errors.reduce((sum, error) => sum + matchCountOf(error), 0);
+  const tasks = `${errors.some(({ matches }) => matches?.isExact === false) ? 'at least ' : ''}${counted(count, 'task')}`;
+  useSelectionAnnouncement(errors.length, `${counted(errors.length, 'error')} with ${tasks}`);
   if (errors.length === 0) return null;
   const missesErrors = areAllTicked && hasMore;
-  const group = errors.map((error) => error.group).join(',');
+  const filter = { ...deadTaskFilterOf(search), group: errors.map(({ group }) => group).join(',') };
   const plan = (action: 'restart' | 'delete') => ({
     disabledReason,
-    onClick: () => void navigate({ to: '/dlq/plan', search: { action, group } }),
+    onClick: () => void navigate({ to: '/dlq/plan', search: { action, ...filter } }),
   });
   return (
     <div className="selection-bar" role="toolbar" aria-label="Selected errors">
       <span>
-        {counted(errors.length, 'error')}, {counted(tasks, 'task')}
+        {counted(errors.length, 'error')}, {tasks}
       </span>
       {missesErrors && <span>More errors match, and are not selected.</span>}
       {(missesErrors || tooMany !== null) && <SearchLink search={search} />}
       <ActionButton label="Restart…" variant="filled" {...plan('restart')} />
       {tooMany === null ? (
-        <ExportMenu name="Export the selected errors" filter={groupFilterOf(group)} />
+        <ExportMenu name="Export the selected errors" search={filter} />
       ) : (
         <ActionButton
           label="Export"

@@ -1,21 +1,38 @@
 import { Button } from '@mantine/core';
 import type { QueryOf } from '@spool/client';
-import { counted, type DeadTask, type ExportFormat, limits, redactionMark, routes } from '@spool/contracts';
+import {
+  counted,
+  type DeadTask,
+  type ExportFormat,
+  limits,
+  readExportEnd,
+  redactionMark,
+  routes,
+} from '@spool/contracts';
 import { IconChevronDown } from '@tabler/icons-react';
 import { client, errorOf } from '../../api/client.js';
 import { readWholeList } from '../../api/whole-list.js';
+import { deadTaskQueryOf, type DlqSearch } from '../../features/addresses/search.js';
 import { exportCsv, type CsvColumns } from '../../features/changes/csv-export.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { shortTypeOf, shownHeadline } from '../../features/errors/error-text.js';
+import { rememberExport } from '../../features/search/exports.js';
 import { withBasePath } from '../../ui/base-path.js';
 import { PopoverAction, PopoverList } from '../../ui/forms/popover-list.js';
+import { serverNowMs } from '../../ui/time/clock.js';
 
 type Filter = { readonly [Name in keyof QueryOf<typeof routes.getDeadTaskHistogram>]?: string | undefined };
 
-interface ExportMenuProps {
+/** The tasks of an export. */
+interface Exported {
   readonly filter: Filter;
+  readonly ids: readonly string[];
+}
+
+interface ExportMenuProps {
+  readonly search: DlqSearch;
   /** The selected tasks. Without any, all that match the filter are exported. */
-  readonly ids?: readonly string[] | undefined;
+  readonly ids?: readonly string[];
   /** The accessible name, when the page has a second menu of exports. */
   readonly name?: string;
 }
@@ -46,17 +63,14 @@ const countExport = async (filter: Filter, ids: readonly string[]): Promise<stri
 };
 
 /** The browser saves the response itself, so no part of it passes through the page. */
-const download = async (format: ExportFormat, { filter, ids = [] }: ExportMenuProps): Promise<void> => {
-  try {
-    const tasks = await countExport(filter, ids);
-    const href = addressOf({ ...filter, format, ids: ids.length === 0 ? undefined : ids.join(',') });
-    Object.assign(document.createElement('a'), { href, download: '' }).click();
-    showSuccess(
-      `The download of ${tasks} has started. Any hidden values of payloads are missing, and read ${redactionMark}. To run the tasks elsewhere, use spool enqueue --tasks.`,
-    );
-  } catch (error) {
-    showFailure('Nothing was exported', errorOf(error));
-  }
+const download = async (format: ExportFormat, { filter, ids }: Exported): Promise<boolean> => {
+  const tasks = await countExport(filter, ids);
+  const href = addressOf({ ...filter, format, ids: ids.length === 0 ? undefined : ids.join(',') });
+  Object.assign(document.createElement('a'), { href, download: '' }).click();
+  showSuccess(
+    `The download of ${tasks} has started. Any hidden values of payloads are missing, and read ${redactionMark}. To run the tasks elsewhere, use spool enqueue --tasks.`,
+  );
+  return true;
 };
 
 const shortColumns: CsvColumns<DeadTask> = {
@@ -72,7 +86,7 @@ const shortColumns: CsvColumns<DeadTask> = {
 };
 
 /** The list has no filter for ids, so selected tasks are picked from its pages until all are found. */
-async function* readDeadTasks({ filter, ids = [] }: ExportMenuProps, signal: AbortSignal) {
+async function* readDeadTasks({ filter, ids }: Exported, signal: AbortSignal) {
   const missing = new Set(ids);
   let count = 0;
   const pages = readWholeList(
@@ -91,7 +105,7 @@ async function* readDeadTasks({ filter, ids = [] }: ExportMenuProps, signal: Abo
     );
 }
 
-const downloadShort = ({ filter, ids = [] }: ExportMenuProps): Promise<void> =>
+const downloadShort = ({ filter, ids }: Exported): Promise<boolean> =>
   exportCsv({
     fileName: `dead-tasks${filter.queue === undefined ? '' : `-${filter.queue}`}-short.csv`,
     selection: [filter, ids],
@@ -107,10 +121,23 @@ const downloadShort = ({ filter, ids = [] }: ExportMenuProps): Promise<void> =>
 const choices = [
   ...formats.map(({ format, label }) => ({
     label,
-    run: (props: ExportMenuProps) => download(format, props),
+    run: (tasks: Exported) => download(format, tasks),
   })),
   { label: 'Short CSV, without payloads and traces', run: downloadShort },
 ];
+
+const runExport = async (
+  save: (tasks: Exported) => Promise<boolean>,
+  { search, ids = [] }: ExportMenuProps,
+): Promise<void> => {
+  try {
+    const to = await readExportEnd(client.deadTasks, search, serverNowMs());
+    const isSaved = await save({ filter: deadTaskQueryOf({ ...search, to }), ids });
+    if (isSaved && ids.length === 0 && to !== undefined) rememberExport(search, to);
+  } catch (error) {
+    showFailure('Nothing was exported', errorOf(error));
+  }
+};
 
 /** Downloads the selected dead tasks, or all that match a filter. */
 export const ExportMenu = (props: ExportMenuProps) => (
@@ -132,7 +159,7 @@ export const ExportMenu = (props: ExportMenuProps) => (
           key={label}
           onSelect={() => {
             onClose();
-            void run(props);
+            void runExport(run, props);
           }}
         >
           {label}

@@ -124,7 +124,7 @@ export const SelectionBar = ({ selection, list, search, filterIssue }: Selection
       ) : (
         <RestartButton ids={keys} label="Restart selected" variant="filled" onRestarted={selection.clear} />
       )}
-      <ExportMenu filter={deadTaskQueryOf(search)} ids={keys} />
+      <ExportMenu search={search} ids={keys} />
       <DeleteSelected selection={selection} list={list} />
       <ActionButton label="Clear" variant="subtle" onClick={selection.clear} />
     </div>

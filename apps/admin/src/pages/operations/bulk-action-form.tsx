@@ -3,6 +3,7 @@ import { NativeSelect, Textarea, TextInput } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import {
   actionTraits,
+  asPreviewed,
   type ActionTraits,
   formatCount,
   issueMessage,
@@ -145,16 +146,6 @@ const describeNoMatch = ({ action }: NewOperation, { eligible, total }: Operatio
   return `The filter matches no ${action === 'retry-now' ? 'task that waits for a retry' : actionTraits[action].subject}.`;
 };
 
-/** The operation without the subjects that came after its preview. */
-export const asPreviewed = (
-  operation: NewOperation,
-  { takenAt, eligible }: OperationPreview,
-): NewOperation => {
-  const { to = takenAt } = operation.filter;
-  const filter = { ...operation.filter, to: new Date(to) < new Date(takenAt) ? to : takenAt };
-  return { ...operation, filter, maxCount: eligible };
-};
-
 /** An end alone may leave nothing out, so it does not count as a filter. */
 export const withoutEnd = (operation: NewOperation): NewOperation => ({
   ...operation,
@@ -248,7 +239,7 @@ export const BulkActionForm = (props: BulkActionFormProps) => {
   const navigate = useNavigate();
   const missing = useMissingPermission('operate');
   const create = useCreateOperation();
-  const [refused, setRefused] = useState<OperationPreview | null>(null);
+  const [refused, setRefused] = useState<{ preview: OperationPreview; reason: string }>();
   const form = useForm<FormValues>({
     resolver: zodResolver(schemaOf(operation), { error: issueMessage }),
     // A selection that grows gets a canary, unless the operator has changed that field.
@@ -259,11 +250,11 @@ export const BulkActionForm = (props: BulkActionFormProps) => {
   const canary = useWatch({ control, name: 'canary' });
   const isRestart = action === 'restart';
   const incomplete = useWatch({ control, name: 'value' }) === null ? incompleteTimeText : null;
-  const outdated = isOutdated || refused === preview ? 'The preview is out of date.' : null;
+  const outdated = isOutdated || refused?.preview === preview ? 'The preview is out of date.' : null;
   const submit = form.handleSubmit((values) =>
     create.run(withOptions(asPreviewed(operation, preview), values, preview), {
       onSuccess: (created) => {
-        if (created === null) return setRefused(preview);
+        if (typeof created === 'string') return setRefused({ preview, reason: created });
         releaseEdits('page');
         void navigate({ to: '/operations/$operationId', params: { operationId: created.id } });
       },
@@ -289,7 +280,9 @@ export const BulkActionForm = (props: BulkActionFormProps) => {
           {isRestart && <RestartOptions form={form} preview={preview} first={first} />}
         </FormFields>
       </form>
-      {refused === preview && <ExcessNotice action={action} count={preview.eligible} onPreview={onPreview} />}
+      {refused?.preview === preview && (
+        <ExcessNotice action={action} reason={refused.reason} onPreview={onPreview} />
+      )}
       {action === 'reschedule' && <ExpiringTasks operation={operation} control={control} />}
     </div>
   );

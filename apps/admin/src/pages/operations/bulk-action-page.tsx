@@ -1,6 +1,7 @@
 import { Loader } from '@mantine/core';
 import {
   actionTraits,
+  asPreviewed,
   coversEverything,
   type DeadTaskGroup,
   describeReturning,
@@ -33,16 +34,19 @@ import {
 import { PendingNotice } from '../../features/operations/pending-operations.js';
 import { SideEffectsWarning } from '../../features/operations/side-effects.js';
 import { ErrorNotice } from '../../features/reads/query-result.js';
+import { forgetExports, useExportEnd } from '../../features/search/exports.js';
 import { describeMatches } from '../../features/search/search-text.js';
+import { HoldNotice } from '../../features/task-actions/death-hold.js';
 import { EarlierDeadWarning } from '../../features/task-actions/earlier-dead.js';
 import { StatusBadge } from '../../features/tasks/task-status.js';
+import { ActionButton } from '../../ui/buttons/buttons.js';
 import { ChoiceFilter } from '../../ui/forms/filters.js';
 import { Page, Section } from '../../ui/page/page.js';
 import type { Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
 import { serverNowMs } from '../../ui/time/clock.js';
 import { AffectedThreads, Overtaken } from './affected-threads.js';
-import { asPreviewed, BulkActionForm, withoutEnd } from './bulk-action-form.js';
+import { BulkActionForm, withoutEnd } from './bulk-action-form.js';
 import { SkipToConfirmation } from './bulk-action-start.js';
 import { countErrors } from './canary-plan.js';
 import { useFirstTasks } from './first-tasks.js';
@@ -295,6 +299,25 @@ const Warnings = ({ action, preview, search }: WarningsProps) => (
   </>
 );
 
+/** A deletion by a filter leaves out the tasks that have died since the export of that filter. */
+const useExportedSearch = () => {
+  const given = bulkActionSearch.parse(useSearch({ strict: false }));
+  const to = useExportEnd(given);
+  const deletes = (given.action === 'delete' || given.action === 'drop') && given.ids === undefined;
+  if (to === undefined || !deletes || Date.parse(given.to ?? '') <= Date.parse(to))
+    return { given, search: given };
+  return { given, search: { ...given, to } };
+};
+
+const ExportNotice = ({ search }: { readonly search: BulkActionSearch }) => (
+  <HoldNotice
+    label="Export"
+    actions={<ActionButton label="Include them" onClick={() => forgetExports(search)} />}
+  >
+    <p>You have exported these tasks. Tasks that have died since are not in the file, and are left out.</p>
+  </HoldNotice>
+);
+
 const Parent = ({ action, filter }: NewOperation) => {
   if (filter.holdsThread === true)
     return (
@@ -307,7 +330,7 @@ const Parent = ({ action, filter }: NewOperation) => {
 
 /** A bulk action before it starts: its tasks, its warnings, its button and its errors, on one screen. */
 export const BulkActionPage = () => {
-  const search = bulkActionSearch.parse(useSearch({ strict: false }));
+  const { given, search } = useExportedSearch();
   const [openedAtMs] = useState(serverNowMs);
   const first = useFirstTasks(search.first);
   const selected = newOperationOf(search, openedAtMs);
@@ -330,10 +353,9 @@ export const BulkActionPage = () => {
         <Subjects
           operation={preview === undefined ? operation : asPreviewed(operation, preview)}
           search={search}
-          isErrorListed={
-            isOnDeadTasks(action) && (preview === undefined || (preview.groups ?? []).length > 0)
-          }
+          isErrorListed={isOnDeadTasks(action) && preview?.groups?.length !== 0}
         />
+        {search !== given && <ExportNotice search={given} />}
         <EverythingWarning operation={operation} />
         {/* A selection that is too large for a preview may still be restarted in part. */}
         {isRestart && preview === undefined && (query.error !== null || first.isChanged) && first.field}
@@ -341,7 +363,7 @@ export const BulkActionPage = () => {
         {preview !== undefined && (
           <>
             <PreviewSummary preview={{ ...preview, action }} />
-            <Warnings action={action} preview={preview} search={search} />
+            <Warnings action={action} preview={preview} search={given} />
           </>
         )}
         {threads.length > 0 && (

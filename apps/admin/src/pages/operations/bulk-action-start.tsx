@@ -2,7 +2,6 @@ import { TextInput } from '@mantine/core';
 import {
   actionTraits,
   counted,
-  describeExcess,
   formatCount,
   isTypedCount,
   type OperationAction,
@@ -12,12 +11,9 @@ import { useState } from 'react';
 import { actionTitle } from '../../features/operations/operation-text.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
 
-interface CountProps {
+interface StartButtonProps {
   readonly action: OperationAction;
   readonly count: number;
-}
-
-interface StartButtonProps extends CountProps {
   readonly mustType: boolean;
   readonly disabledReason: string | null;
   readonly isBusy: boolean;
@@ -80,15 +76,17 @@ export const SkipToConfirmation = () => (
   </button>
 );
 
+interface ExcessNoticeProps {
+  readonly action: OperationAction;
+  readonly reason: string;
+  readonly onPreview: () => void;
+}
+
 /** The new preview needs a click of its own. Otherwise the second half of a double click could confirm the new count. */
-export const ExcessNotice = ({
-  action,
-  count,
-  onPreview,
-}: CountProps & { readonly onPreview: () => void }) => (
+export const ExcessNotice = ({ action, reason, onPreview }: ExcessNoticeProps) => (
   <div className="hold-notice excess-notice" role="alert">
     <p>
-      <strong>{describeExcess(action, count)}</strong>
+      <strong>{reason}</strong>
       {actionTraits[action].subject === 'enqueued task' &&
         ' If workers keep changing the count, pause the queue first.'}
     </p>

@@ -24,7 +24,7 @@ const columns: CsvColumns<OperationTask> = {
 export const exportRestart = (
   { id, total }: Operation,
   outcome: OperationOutcome | undefined,
-): Promise<void> => {
+): Promise<boolean> => {
   async function* read(signal: AbortSignal) {
     let count = 0;
     const pages = readWholeList(

@@ -172,8 +172,8 @@ const DeleteAction = ({ queue }: QueueProps) => {
         })
       }
     >
-      The configuration and the completed tasks of the queue are deleted permanently. Afterwards, Spool
-      refuses new tasks for this queue.
+      The configuration, the completed and cancelled tasks, and any holds of the queue’s own threads are
+      deleted permanently. Afterwards, Spool refuses new tasks for this queue.
     </ConfirmedAction>
   );
 };

@@ -1,5 +1,5 @@
 import type { ThreadView } from '@spool/client';
-import type { OneStrip, StripTask, TaskSummary, ThreadMember } from '@spool/contracts';
+import { limits, type OneStrip, type StripTask, type TaskSummary, type ThreadMember } from '@spool/contracts';
 import type { LiveList } from '../../api/live/live-list.js';
 import { useExplanation, useTask } from '../../api/tasks.js';
 import type { MemberRow, ThreadKey } from '../../api/threads.js';
@@ -77,18 +77,17 @@ interface MembersProps {
   readonly members: LiveList<MemberRow>;
 }
 
-/** The retry of one member covers the others. */
 const RetryThreadAction = ({ members: { rows, removed } }: MembersProps) => {
   const nowMs = useNow();
   const failed = rows
     .flatMap(({ member, key }) => (removed.has(key) ? [] : (visibleTask(member) ?? [])))
-    .find((task) => awaitsRetry(task, nowMs));
+    .filter(({ state, attempt }) => state === 'ENQUEUED' && attempt > 0);
   return (
     <PageActions>
       <RetryNowAction
-        ids={failed === undefined ? [] : [failed.id]}
+        ids={failed.slice(0, limits.batchItems).map(({ id }) => id)}
         size="compact-xs"
-        isHidden={failed === undefined}
+        isHidden={!failed.some((task) => awaitsRetry(task, nowMs))}
       />
     </PageActions>
   );

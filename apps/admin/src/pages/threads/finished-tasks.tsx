@@ -2,42 +2,16 @@ import type { QueueNameList, TaskSummary } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { useNamedQueues } from '../../api/queue-names.js';
 import { useKeptTasks, type ThreadKey } from '../../api/threads.js';
-import { queueColumn, taskColumn, TaskLink } from '../../features/addresses/links.js';
+import { queueColumn, taskColumn } from '../../features/addresses/links.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { PartResult } from '../../features/reads/query-result.js';
-import { attemptColumn, errorColumn, typeColumn } from '../../features/tasks/task-columns.js';
-import { TaskBadge } from '../../features/tasks/task-status.js';
-import { shortenId } from '../../ui/format.js';
+import { attemptColumn, errorColumn, outcomeColumn, typeColumn } from '../../features/tasks/task-columns.js';
 import { Section } from '../../ui/page/page.js';
 import { ageColumn, type Column } from '../../ui/tables/columns.js';
 
-const successorOf = ({ restartedAs, forwardedAs }: TaskSummary) => restartedAs ?? forwardedAs;
-
-const shownSuccessor = (task: TaskSummary): string => shortenId(successorOf(task) ?? '');
-
-const Outcome = ({ task }: { readonly task: TaskSummary }) => {
-  const successor = successorOf(task);
-  return (
-    <span className="member">
-      <TaskBadge task={task} />
-      {successor !== undefined && (
-        <span>
-          as <TaskLink id={successor} isShort />
-        </span>
-      )}
-    </span>
-  );
-};
-
 const columns: readonly Column<TaskSummary>[] = [
   taskColumn('Task', ({ id }) => id),
-  {
-    name: 'Outcome',
-    width: 160,
-    idOf: shownSuccessor,
-    widthBeforeId: 106,
-    cell: (task) => <Outcome task={task} />,
-  },
+  outcomeColumn,
   queueColumn(),
   { ...typeColumn, showsOnPhone: true, hasOwnLineOnPhone: true },
   { ...errorColumn, showsOnPhone: false },

@@ -1,11 +1,11 @@
-import { Group, TextInput } from '@mantine/core';
+import { Checkbox, Group, TextInput } from '@mantine/core';
 import { limits, type HoldResult, type ThreadHold, type ThreadStrip } from '@spool/contracts';
 import { useState } from 'react';
 import { useMissingPermission } from '../../api/session.js';
 import { useHold, useThread, type ThreadKey } from '../../api/threads.js';
 import { TaskLink } from '../../features/addresses/links.js';
 import { showFailure } from '../../features/changes/toasts.js';
-import { EndHoldAction, SkipGoneAction } from '../../features/task-actions/death-hold.js';
+import { EndHoldAction, HoldText, SkipGoneAction } from '../../features/task-actions/death-hold.js';
 import { RestartWithPayloadAction } from '../../features/task-actions/edit-and-restart.js';
 import { Forecast } from '../../features/task-actions/forecast.js';
 import { holdingTaskOf, StuckHeadline } from '../../features/threads/strip-status.js';
@@ -39,21 +39,23 @@ const HoldForm = ({ thread, onClose }: ThreadProps & { readonly onClose: () => v
   const hold = useHold(thread);
   // Somebody else may hold the thread while the dialog is open.
   const present = useThread(thread).data?.hold ?? null;
-  const replaces = hold.isIdle && present !== null && present.deadTaskId === undefined;
+  const other = !hold.isPending && !hold.isSuccess && present?.deadTaskId === undefined ? present : null;
+  const [heldAt, setHeldAt] = useState<string | null>(null);
+  const replaces = other?.heldAt === heldAt;
   const [isBlank, setIsBlank] = useState(false);
   const submit = () => {
     setIsBlank(reason.trim() === '');
     if (reason.trim() === '') return;
     hold.run(
-      { reason: reason.trim(), until: until ? timeOfField(until) : null },
+      { reason: reason.trim(), until: until ? timeOfField(until) : null, heldAt },
       { onSuccess: onClose, notify: reportKeptHold, notifyFailure: showNotHeld },
     );
   };
   return (
     <DialogForm
-      submitLabel={replaces ? 'Replace the present hold' : 'Hold thread'}
+      submitLabel="Hold thread"
       isBusy={hold.isPending}
-      isDisabled={until === null}
+      isDisabled={until === null || (other !== null && !replaces)}
       onSubmit={submit}
     >
       <p className="dialog-text">
@@ -77,6 +79,16 @@ const HoldForm = ({ thread, onClose }: ThreadProps & { readonly onClose: () => v
         value={until}
         onChange={setUntil}
       />
+      {other !== null && (
+        <div className="hold-notice" role="alert">
+          <HoldText hold={other} />
+          <Checkbox
+            label="Replace this hold"
+            checked={replaces}
+            onChange={() => setHeldAt(replaces ? null : other.heldAt)}
+          />
+        </div>
+      )}
       <Forecast request={{ action: 'hold', ...thread }} />
     </DialogForm>
   );
@@ -95,17 +107,18 @@ export const HoldAction = ({ thread, isHeld }: ThreadProps & { readonly isHeld: 
 );
 
 /** Without its dead task there is nothing to restart or to drop. */
-const EndActions = ({ thread, hold: { deadTaskId, deadTaskGone }, strip }: HoldProps) => {
+const EndActions = ({ thread, hold, strip }: HoldProps) => {
+  const { deadTaskId, deadTaskGone } = hold;
   const task = holdingTaskOf(strip);
-  const hold = { thread, deadTaskId, task };
-  if (deadTaskId === undefined) return <EndHoldAction {...hold} action="release" />;
+  const shared = { thread, hold, task };
+  if (deadTaskId === undefined) return <EndHoldAction {...shared} action="release" />;
   if (deadTaskGone === true) return <SkipGoneAction thread={thread} deadTaskId={deadTaskId} />;
   return (
     <>
-      <EndHoldAction {...hold} action="retry" />
+      <EndHoldAction {...shared} action="retry" />
       <RestartWithPayloadAction id={deadTaskId} task={task} />
-      <EndHoldAction {...hold} action="skip" />
-      <EndHoldAction {...hold} action="drop" />
+      <EndHoldAction {...shared} action="skip" />
+      <EndHoldAction {...shared} action="drop" />
     </>
   );
 };

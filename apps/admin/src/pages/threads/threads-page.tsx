@@ -161,7 +161,8 @@ const ViewTabs = ({ view, counts, onChange }: ViewTabsProps) => (
 );
 
 const bulkRefusal = (view: View, prefix: string | undefined): string | null => {
-  if (view === 'stuck' || view === 'running') return `A bulk change cannot select the ${view} threads.`;
+  if (['active', 'stuck', 'running'].includes(view))
+    return `A bulk change cannot select the ${view} threads. Switch to All.`;
   return prefix === undefined ? null : 'A bulk change cannot select by the beginning of an id.';
 };
 

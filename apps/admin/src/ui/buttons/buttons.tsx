@@ -186,6 +186,7 @@ interface ConfirmedActionProps extends Omit<DialogActionProps, 'isBusy' | 'child
   /** Replaces "Cancel" on the button that closes the dialog, where the action itself is a cancellation. */
   readonly dismissLabel?: string;
   readonly isBusy: boolean;
+  readonly onOpen?: () => void;
   /** Called with the function that closes the dialog. */
   readonly onConfirm: (close: () => void) => void;
   readonly children: ReactNode;
@@ -199,6 +200,7 @@ export const ConfirmedAction = (props: ConfirmedActionProps) => {
     confirmLabel,
     dismissLabel,
     isBusy,
+    onOpen,
     onConfirm,
     children,
     ...button
@@ -206,7 +208,14 @@ export const ConfirmedAction = (props: ConfirmedActionProps) => {
   const [isOpen, { open, close }] = useDisclosure(false);
   return (
     <>
-      <ActionButton {...button} isBusy={isBusy} onClick={open} />
+      <ActionButton
+        {...button}
+        isBusy={isBusy}
+        onClick={() => {
+          onOpen?.();
+          open();
+        }}
+      />
       <Modal opened={isOpen} onClose={close} title={visibleNode(title)} size={dialogSize}>
         <DialogContent>
           {/* A link in the dialog asks before it discards a typed reason. */}

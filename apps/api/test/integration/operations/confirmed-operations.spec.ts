@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
-import { limits } from '@spool/contracts';
+import { asPreviewed, limits } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import {
@@ -242,4 +242,40 @@ it('A search by text that matches too many tasks says what to do instead', async
   expect((await post(request)).body.detail).toMatch(/can select 2 dead tasks.* Add a queue or a time/);
   limits.pickedTasks = 3;
   expect(await operations.run(request)).toMatchObject({ done: 3 });
+});
+
+describe('An operation with previewedAt (R25)', () => {
+  const arrivals = {
+    move: async (queue, other) => {
+      await here.enqueue(other);
+      return () => elsewhere.run({ action: 'move', filter: { queue: other }, toQueue: queue });
+    },
+    undo: async (queue) => {
+      await here.enqueue(queue);
+      const { id } = await elsewhere.run({ action: 'cancel', filter: { queue } });
+      return () => elsewhere.undo(id);
+    },
+  };
+
+  it.each(Object.keys(arrivals))(
+    'is refused if a task has taken the place of another by a %s',
+    async (way) => {
+      const [queue, other] = [await here.makeQueue(), await here.makeQueue()];
+      const arrive = await arrivals[way](queue, other);
+      await here.enqueue(queue);
+      const previewed = async () => {
+        const request = { action: 'purge', filter: { queue } };
+        return asPreviewed(request, await operations.preview(request));
+      };
+      const outdated = await previewed();
+      await workOff(here, queue);
+      await arrive();
+
+      expect(await post(outdated)).toMatchObject({
+        status: 409,
+        body: { errors: [{ path: '/previewedAt' }] },
+      });
+      expect(await operations.run(await previewed())).toMatchObject({ done: 1 });
+    },
+  );
 });

@@ -3,7 +3,7 @@ import { createWriteStream } from 'node:fs';
 import { lstat, rename, rm } from 'node:fs/promises';
 import { pipeline } from 'node:stream/promises';
 import type { QueryOf } from '@spool/client';
-import { counted, type ExportFormat, type routes } from '@spool/contracts';
+import { counted, type ExportFormat, readExportEnd, type routes } from '@spool/contracts';
 import type { CommandContext } from '../../context.js';
 import { endedEarly, usageError } from '../../errors.js';
 import { escapeText, ProgressBar } from '../../terminal.js';
@@ -65,10 +65,12 @@ export const exportDeadTasks = async (
   const format = options.format ?? (/\.csv$/i.test(file ?? '') ? 'csv' : 'jsonl');
   if (output.isJson && file === undefined && format === 'csv')
     throw usageError('--json cannot be combined with CSV on standard output: name a file with --output.');
+  let { to } = filter;
   const counter = new TaskCounter(format);
   const bar = new ProgressBar(output.terminal.stderr);
   const parts = async function* (): AsyncGenerator<string> {
-    for await (const text of client.deadTasks.export({ ...filter, format }, { signal })) {
+    to = await readExportEnd(client.deadTasks, filter, Date.now());
+    for await (const text of client.deadTasks.export({ ...filter, to, format }, { signal })) {
       counter.add(text);
       if (file !== undefined)
         bar.show({ done: counter.count, total: null, text: counted(counter.count, 'task') });
@@ -89,6 +91,10 @@ export const exportDeadTasks = async (
   }
   const exported = `Exported ${counted(counter.count, 'dead task')}`;
   if (file !== undefined)
-    await output.result({ file, format, tasks: counter.count }, `${exported} to ${file}.`);
+    await output.result({ file, format, tasks: counter.count, to }, `${exported} to ${file}.`);
   else if (!output.isLost) output.note(`${exported}.`);
+  if (filter.ids === undefined && counter.count > 0 && !output.isLost)
+    output.note(
+      `To delete only these tasks, give spool dead delete the same filter, with --to ${String(to)}`,
+    );
 };

@@ -9,6 +9,7 @@ import {
   exportFormat,
   needsTypedCount,
   parseFilter,
+  previewPageOf,
   withFixedAges,
 } from '@spool/contracts';
 import { type Command, Option, InvalidArgumentError } from 'commander';
@@ -38,7 +39,6 @@ import { RelativeArgument } from '../../server-time.js';
 import { type Column, formatError, formatTime, truncate } from '../../terminal.js';
 import { exportDeadTasks, type ExportOptions } from './dead-export.js';
 import { describeCause } from '../operations/operation-groups.js';
-import { previewPageOf } from '../operations/ran-past.js';
 import { noteDeadOfErrors } from '../operations/other-dead.js';
 import {
   checkMaxCount,
@@ -178,10 +178,15 @@ const deadColumns: readonly Column<DeadTask>[] = [
 /** Only the last column may be long: any other one pads every row to its longest text. */
 const noteColumns = 30;
 
+const describeCount = ({ count, matches }: DeadTaskGroup): number | string =>
+  matches === undefined || matches.count === count
+    ? count
+    : `${matches.count}${matches.isExact ? '' : '+'} of ${count}`;
+
 const groupColumns: readonly Column<DeadTaskGroup>[] = [
   { title: 'GROUP', value: ({ group }) => group },
   { title: 'QUEUE', value: ({ queue }) => queue },
-  { title: 'DEAD', value: ({ count }) => count, align: 'right' },
+  { title: 'DEAD', value: describeCount, align: 'right' },
   { title: 'THREADS', value: ({ threads }) => threads, align: 'right' },
   { title: 'FIRST', value: ({ firstSeenAt }) => formatTime(firstSeenAt) },
   { title: 'LAST', value: ({ lastSeenAt }) => formatTime(lastSeenAt) },
@@ -202,7 +207,7 @@ const addReadCommands = (dead: Command): void => {
   );
   listCommand(dead, 'groups', 'Group the dead tasks by their error, and list the largest group first')
     .addOption(queueOption())
-    .option('--search <text>', 'only groups whose error, note or queue has these words')
+    .option('--search <text>', 'only groups with these words in a task or in the note')
     .addOption(
       new Option('--status <status>', 'only groups with this status').choices(deadTaskGroupStatus.options),
     )

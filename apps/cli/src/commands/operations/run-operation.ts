@@ -1,14 +1,17 @@
 import type { NewOperation } from '@spool/client';
 import {
   actionTraits,
+  asPreviewed,
   counted,
   coversEverything,
   createConfirmed,
   describeExcess,
   describePending,
+  describeRanPast,
   describeReturning,
   limits,
   needsTypedCount,
+  previewPageOf,
   selectionTimeoutMs,
   type Operation,
   type OperationAction,
@@ -21,7 +24,6 @@ import { CommandError, exitCodes, usageError } from '../../errors.js';
 import { maxNamedQueues, type ConfirmOptions } from '../../terminal.js';
 import { describeGroup } from './operation-groups.js';
 import { followOperation, printOutcome, type FollowOptions } from './operations.js';
-import { describeRanPast, previewPageOf } from './ran-past.js';
 import { warnOfSideEffects } from './side-effects.js';
 
 /** The options of a command that starts an operation. */
@@ -128,11 +130,9 @@ const noteGroups = ({ output }: CommandContext, preview: OperationPreview): void
     output.note(`Not shown: ${counted(groupCount - shown.length, 'error group')}. See spool dead groups.`);
 };
 
-const tooMany = (action: OperationAction, maxCount: number): CommandError =>
-  new CommandError(describeExcess(action, maxCount), exitCodes.refused);
-
 export const checkMaxCount = (action: OperationAction, count: number, { maxCount }: RunOptions): void => {
-  if (maxCount !== undefined && count > maxCount) throw tooMany(action, maxCount);
+  if (maxCount !== undefined && count > maxCount)
+    throw new CommandError(describeExcess(action, maxCount), exitCodes.refused);
 };
 
 /**
@@ -143,9 +143,8 @@ export const checkMaxCount = (action: OperationAction, count: number, { maxCount
 const maxCountOf = (
   { action, filter }: NewOperation,
   eligible: number,
-  { yes, maxCount }: RunOptions,
+  { maxCount }: RunOptions,
 ): number | undefined => {
-  if (yes !== true) return eligible;
   if (maxCount !== undefined || actionTraits[action].isFinal !== true) return maxCount;
   if (action !== 'erase') return eligible;
   return Object.keys(filter).every((name) => name === 'to') ? limits.operationTasks : undefined;
@@ -154,21 +153,21 @@ const maxCountOf = (
 const createAsPreviewed = async (
   { client }: CommandContext,
   request: NewOperation,
-  { eligible, takenAt }: OperationPreview,
+  preview: OperationPreview,
   options: RunOptions,
 ): Promise<Operation> => {
-  const { to = takenAt } = request.filter;
-  const maxCount = maxCountOf(request, eligible, options);
   const operation = await createConfirmed(client.operations, {
-    ...request,
-    filter: { ...request.filter, to: new Date(to) < new Date(takenAt) ? to : takenAt },
-    maxCount,
+    ...asPreviewed(request, preview),
+    ...(options.yes === true && {
+      maxCount: maxCountOf(request, preview.eligible, options),
+      previewedAt: undefined,
+    }),
     ratePerSecond: options.rate,
     canary: options.canary,
     canaryPerGroup: options.canaryPerGroup,
     reason: options.reason,
   });
-  if (operation === null) throw tooMany(request.action, maxCount ?? eligible);
+  if (typeof operation === 'string') throw new CommandError(operation, exitCodes.refused);
   return operation;
 };
 

@@ -96,7 +96,10 @@ const addControlCommands = (queues: Command): void => {
     .option('-y, --yes', 'do not ask for confirmation')
     .action(
       withContext(async ({ client, output }, name: string, options: ConfirmOptions) => {
-        await output.confirm(`Delete the queue ${name} and its configuration?`, options);
+        await output.confirm(
+          `Delete the queue ${name}, with its finished tasks and any holds of its own threads?`,
+          options,
+        );
         await client.queues.delete(name);
         await output.result({ queue: name, deleted: true }, `${name} is deleted.`);
       }),

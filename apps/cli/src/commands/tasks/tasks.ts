@@ -34,8 +34,12 @@ import { describeTerms } from '../queues/limit-texts.js';
 import { warnOfSideEffects } from '../operations/side-effects.js';
 import { causeOfTask, describeHold, formatAttemptError } from './error-names.js';
 
-const describeState = (task: Pick<TaskSummary, 'state' | 'phase' | 'reserved' | 'expired'>): string => {
-  const { state, phase, reserved, expired } = task;
+const describeState = (
+  task: Pick<TaskSummary, 'state' | 'phase' | 'reserved' | 'expired' | 'supersededBy'>,
+): string => {
+  const { state, phase, reserved, expired, supersededBy } = task;
+  if (supersededBy !== undefined && (state === 'CANCELLED' || state === 'DEAD'))
+    return `${state}, superseded by ${supersededBy}`;
   if (expired === true) return `${state} expired`;
   return phase === null ? state : `${state} ${reserved === true ? 'reserved' : phase}`;
 };

@@ -1,9 +1,11 @@
+import { SpoolProblem } from '@spool/client';
 import {
   type FailureForecast,
   type HeldThread,
   type NextStep,
   type Resolution,
   resolution,
+  type ThreadHold,
   type ThreadMember,
   type ThreadRun,
   type ThreadSummary,
@@ -11,7 +13,7 @@ import {
 import { Argument, Option, type Command } from 'commander';
 import { listCommand, printList, subcommand, timeArgument, type PagingOptions } from '../../arguments.js';
 import { withContext, type CommandContext } from '../../context.js';
-import { formatTime, type Column } from '../../terminal.js';
+import { formatTime, type Column, type ConfirmOptions } from '../../terminal.js';
 import { ifReadable, warnOfSideEffects } from '../operations/side-effects.js';
 import { describeHold, formatCause } from './error-names.js';
 import { describeNextStep, describeRun, taskColumns } from './tasks.js';
@@ -120,7 +122,11 @@ const addListCommands = (threads: Command): void => {
   );
 };
 
-interface HoldOptions extends ScopeOptions {
+interface EndOptions extends ScopeOptions, ConfirmOptions {
+  readonly reason?: string;
+}
+
+interface HoldOptions extends EndOptions {
   readonly reason: string;
   readonly until?: string;
 }
@@ -129,38 +135,79 @@ interface HoldOptions extends ScopeOptions {
 const readHolds = async ({ client }: CommandContext, threadId: string): Promise<HeldThread[]> =>
   (await ifReadable(client.threads.holds({ threadId })))?.items ?? [];
 
-const holdThread = async (context: CommandContext, id: string, options: HoldOptions): Promise<void> => {
-  const { client, output } = context;
-  const earlier = await readHolds(context, id);
-  const held = await client.threads.hold(id, options);
-  const { deadTaskId, until = null } = held.hold ?? {};
-  if (deadTaskId !== undefined)
-    return await output.result(
-      held,
-      `Nothing changed: ${id} stays held until you resolve its dead task ${deadTaskId}.`,
-    );
-  await output.result(held, `${id} is held: ${options.reason}`);
-  const replaced = earlier.find(({ queue }) => queue === held.queue);
-  if (replaced === undefined || replaced.until === until) return;
-  const end = replaced.until === null ? 'without an end' : `until ${formatTime(replaced.until)}`;
-  output.note(`This replaces a hold ${end}, by ${replaced.heldBy}: ${replaced.reason}`);
+/** The hold of a thread. Null if it has none, and undefined if the key may not read it. */
+const readHold = (
+  { client }: CommandContext,
+  id: string,
+  { queue }: ScopeOptions,
+): Promise<ThreadHold | null | undefined> =>
+  client.threads.strip(id, { queue }).then(
+    ({ hold }) => hold,
+    (error: unknown) =>
+      error instanceof SpoolProblem && error.code === 'thread_not_found' ? null : undefined,
+  );
+
+const describeTerms = ({ heldBy, until, reason }: ThreadHold): string =>
+  `a hold ${until === null ? 'without an end' : `until ${formatTime(until)}`}, by ${heldBy}: ${reason}`;
+
+/** Shows a hold before it ends. On a terminal it asks, unless the hold is the key's own, as that of a script is. */
+const confirmEnd = async (
+  { output, callerName }: CommandContext,
+  doing: string,
+  hold: ThreadHold,
+  options: ConfirmOptions,
+): Promise<void> => {
+  const sentence = `This ${doing} ${describeTerms(hold)}`;
+  if (output.canAsk && hold.heldBy !== callerName && options.yes !== true)
+    await output.confirm(`${sentence}. Go on?`, options);
+  else output.note(sentence);
 };
 
-const releaseThread = async (
-  { client, output }: CommandContext,
-  id: string,
-  options: ScopeOptions,
-): Promise<void> => {
-  // The response of a release is the same whether or not the thread was held.
-  const earlier = await ifReadable(client.threads.holds({ threadId: id }));
-  const released = await client.threads.release(id, options);
-  if (earlier?.nextCursor !== null || earlier.items.some(({ queue }) => queue === released.queue))
-    return await output.result(released, `${id} is released.`);
+const holdThread = async (context: CommandContext, id: string, options: HoldOptions): Promise<void> => {
+  const { client, output } = context;
+  const { queue, reason, until } = options;
+  const seen = await readHold(context, id, options);
+  if (seen && seen.deadTaskId === undefined) await confirmEnd(context, 'replaces', seen, options);
+  const held = await client.threads.hold(id, { queue, reason, until, heldAt: seen && seen.heldAt });
+  const { deadTaskId } = held.hold ?? {};
+  await output.result(
+    held,
+    deadTaskId === undefined
+      ? `${id} is held: ${reason}`
+      : `Nothing changed: ${id} stays held until you resolve its dead task ${deadTaskId}.`,
+  );
+};
+
+const releaseThread = async (context: CommandContext, id: string, options: EndOptions): Promise<void> => {
+  const { client, output } = context;
+  const seen = await readHold(context, id, options);
+  if (seen && seen.deadTaskId === undefined) await confirmEnd(context, 'ends', seen, options);
+  const released = await client.threads.release(id, { queue: options.queue, heldAt: seen && seen.heldAt });
+  if (seen !== null) return await output.result(released, `${id} is released.`);
   await output.result(released, `Nothing changed: ${id} was not held.`);
-  for (const { queue } of earlier.items)
+  for (const { queue } of await readHolds(context, id))
     output.note(
       `Another thread with this id is held: ${queue === null ? 'leave out --queue' : `add --queue ${queue}`}`,
     );
+};
+
+const resolveThread = async (
+  context: CommandContext,
+  id: string,
+  action: Resolution,
+  options: EndOptions,
+): Promise<void> => {
+  const { client, output } = context;
+  const { queue, reason } = options;
+  const seen = await readHold(context, id, options);
+  const forecast = await ifReadable(client.threads.forecast({ action, threadId: id, queue }));
+  if (forecast !== null) warnOfSideEffects(output, forecast);
+  if (seen?.deadTaskId !== undefined) await confirmEnd(context, 'ends', seen, options);
+  const resolved = await client.threads.resolve(id, { action, queue, reason, deadTaskId: seen?.deadTaskId });
+  await output.result(
+    resolved,
+    `${id} goes on${resolved.newId === undefined ? '' : ` with task ${resolved.newId}`}.`,
+  );
 };
 
 /** Only the explanation of a ready head knows of the limits and the breaker that keep it waiting. */
@@ -172,9 +219,7 @@ const describeHeadRun = async ({ client }: CommandContext, next: NextStep): Prom
   return explanation?.state === 'ENQUEUED' ? describeRun(explanation) : describeNextStep(next);
 };
 
-interface ResolveOptions extends ScopeOptions {
-  readonly reason?: string;
-}
+const yesOption = ['-y, --yes', 'do not ask before a hold of somebody else ends'] as const;
 
 const addHoldCommands = (threads: Command): void => {
   listCommand(threads, 'held', 'List held threads')
@@ -196,10 +241,11 @@ const addHoldCommands = (threads: Command): void => {
   )
     .requiredOption('--reason <text>', 'the reason, which everybody can read')
     .option('--until <time>', 'the time at which the hold ends automatically, such as +1h', timeArgument)
+    .option(...yesOption)
     .action(withContext(holdThread));
-  withScopeOption(subcommand(threads, 'release <id>', 'End the hold of a thread')).action(
-    withContext(releaseThread),
-  );
+  withScopeOption(subcommand(threads, 'release <id>', 'End the hold of a thread'))
+    .option(...yesOption)
+    .action(withContext(releaseThread));
   withScopeOption(
     subcommand(
       threads,
@@ -214,19 +260,8 @@ const addHoldCommands = (threads: Command): void => {
       ).choices(resolution.options),
     )
     .option('--reason <text>', 'the reason, which everybody can read')
-    .action(
-      withContext(async ({ client, output }, id: string, action: Resolution, options: ResolveOptions) => {
-        const forecast = await ifReadable(
-          client.threads.forecast({ action, threadId: id, queue: options.queue }),
-        );
-        if (forecast !== null) warnOfSideEffects(output, forecast);
-        const resolved = await client.threads.resolve(id, { action, ...options });
-        await output.result(
-          resolved,
-          `${id} goes on${resolved.newId === undefined ? '' : ` with task ${resolved.newId}`}.`,
-        );
-      }),
-    );
+    .option(...yesOption)
+    .action(withContext(resolveThread));
 };
 
 /** `spool threads …` */

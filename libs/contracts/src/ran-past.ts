@@ -1,10 +1,8 @@
-import {
-  counted,
-  limits,
-  type OperationAction,
-  type OperationPreview,
-  type PreviewedThread,
-} from '@spool/contracts';
+/** The warning that a restart runs after later tasks of its threads. The console and the command line share it. */
+import { counted } from './counts.js';
+import { limits } from './limits.js';
+import type { OperationPreview, PreviewedThread } from './operation-preview.js';
+import type { OperationAction } from './operation.js';
 
 const maxNamedThreads = 5;
 
