@@ -1,16 +1,71 @@
 // @nightly It loses the answer to each kind of change in two ways.
-import { setTimeout } from 'node:timers/promises';
-import { describe, expect, it } from '@jest/globals';
-import type { AuditAction, Operation } from '@spool/contracts';
+import { buffer } from 'node:stream/consumers';
+import { afterEach, describe, expect, it } from '@jest/globals';
+import type { AuditAction } from '@spool/contracts';
+import { makeOperator, operatorPassword, signIn, signInAdmin } from '@spool/test-bed/support/callers.js';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { passOn, startHttpProxy, type ProxiedCall } from '@spool/test-bed/support/http-servers.js';
 import { makeDeadTask } from '@spool/test-bed/support/picture.js';
 import { setUpRecordingReceiver } from '@spool/test-bed/support/recording-receiver.js';
-import { freshName } from '@spool/test-bed/support/spool.js';
-import type { Locator, Page, Route } from 'playwright-core';
-import { chooseAction, setUpConsole, toast } from './support/console.js';
-import { expectShown } from './support/page-checks.js';
+import { forAllTests, freshName, setUpSibling } from '@spool/test-bed/support/spool.js';
+import type { Locator, Page } from 'playwright-core';
+import { chooseAction, enterCredentials, setUpConsole, signOut, toast } from './support/console.js';
+import { expectGone, expectNoBarrier, expectShown } from './support/page-checks.js';
 
 const stage = setUpConsole(undefined, { SPOOL_PUSH_ALLOW: '127.0.0.1' });
+const sibling = setUpSibling(stage.spool);
 const receiver = setUpRecordingReceiver();
+
+type Fate = (call: ProxiedCall) => unknown;
+
+const cut: Fate = ({ response }) => response.destroy();
+const gatewayPage =
+  (status: number): Fate =>
+  ({ response }) =>
+    response.writeHead(status, { 'content-type': 'text/html' }).end('<h1>The gateway</h1>');
+const problem =
+  (status: number, code: string, mayHaveTakenEffect?: boolean): Fate =>
+  ({ response }) => {
+    const body = { type: 'about:blank', title: code, detail: 'Not now.', requestId: '1', status, code };
+    response.writeHead(status, { 'content-type': 'application/problem+json' });
+    response.end(JSON.stringify({ ...body, mayHaveTakenEffect }));
+  };
+/** Lets a replica answer, and gives the browser something else. */
+const answerLost =
+  (instead: Fate): Fate =>
+  async (call) => {
+    await buffer(await call.forward());
+    instead(call);
+  };
+
+/** What happens to the next changes. The last fate stays. */
+let fates: Fate[] = [passOn];
+let fateOfReads: Fate = passOn;
+const changesMeet = (...next: Fate[]) => (fates = next);
+afterEach(() => {
+  changesMeet(passOn);
+  fateOfReads = passOn;
+});
+
+const isChange = ({ method, path, body }: ProxiedCall): boolean =>
+  method !== 'GET' && !/forecast|preview|check/.test(path) && !body.includes('"dryRun":true');
+
+/** It sends each change to the other replica than the one before. */
+const proxy = forAllTests(
+  () =>
+    startHttpProxy(stage.spool.url, (call) => {
+      if (!isChange(call)) return call.path.startsWith('/v1/') ? fateOfReads(call) : passOn(call);
+      proxy().target = proxy().target === sibling.url ? stage.spool.url : sibling.url;
+      return (fates.length > 1 ? fates.shift() : fates[0])(call);
+    }),
+  (started) => Promise.resolve(started.close()),
+);
+
+const admin = forAllTests(
+  () => signInAdmin(stage.spool),
+  () => Promise.resolve(),
+);
+const open = (path: string, session = admin()): Promise<Page> => stage.tab.open(proxy().url + path, session);
 
 const button = (scope: Page | Locator, name: string | RegExp): Locator =>
   scope.getByRole('button', { name, exact: true });
@@ -44,24 +99,24 @@ interface Change {
 
 const changes: Record<string, () => Promise<Change>> = {
   'a restart': async () => {
-    const page = await stage.open(`/tasks/${(await die()).id}`);
+    const page = await open(`/tasks/${(await die()).id}`);
     const click = () => button(page, 'Restart').click();
     return { page, click, done: 'Restarted task', count: audited('dead-task.restart') };
   },
   'a restart with another payload': async () => {
-    const page = await stage.open(`/tasks/${(await die()).id}`);
+    const page = await open(`/tasks/${(await die()).id}`);
     await button(page, 'Edit and restart').click();
     await page.getByRole('dialog').getByLabel('Payload', { exact: true }).fill('{ "iban": "DE01" }');
     const click = () => inDialog(page, 'Restart with this payload').click();
     return { page, click, done: 'Restarted task', count: audited('dead-task.restart') };
   },
   'a bulk restart': async () => {
-    const page = await stage.open(`/dlq/plan?queue=${(await die()).queue}`);
+    const page = await open(`/dlq/plan?queue=${(await die()).queue}`);
     const click = () => button(page, 'Restart 1 task').click();
     return { page, click, done: /Restart of 1 task, operation/, count: audited('dead-task.restart') };
   },
   'the end of a hold': async () => {
-    const page = await stage.open(`/tasks/${(await die({ onDeath: 'hold' })).id}`);
+    const page = await open(`/tasks/${(await die({ onDeath: 'hold' })).id}`);
     const click = async () => {
       await button(page, 'Skip').click();
       await inDialog(page, 'Skip').click();
@@ -70,7 +125,7 @@ const changes: Record<string, () => Promise<Change>> = {
   },
   'an enqueue': async () => {
     const queue = await newQueue();
-    const page = await stage.open(`/queues/${queue}`);
+    const page = await open(`/queues/${queue}`);
     await button(page, /^Enqueue/)
       .first()
       .click();
@@ -79,7 +134,7 @@ const changes: Record<string, () => Promise<Change>> = {
     return { page, click: () => page.locator('form [type=submit]').click(), done: /Enqueued task/, count };
   },
   'a configuration': async () => {
-    const page = await stage.open(`/queues/${await newQueue()}`);
+    const page = await open(`/queues/${await newQueue()}`);
     await button(page, 'Configure').click();
     await page.getByLabel('Attempts', { exact: true }).fill('9');
     return {
@@ -91,14 +146,14 @@ const changes: Record<string, () => Promise<Change>> = {
   },
   'a pause': async () => {
     const queue = await newQueue();
-    const page = await stage.open(`/queues/${queue}`);
+    const page = await open(`/queues/${queue}`);
     await button(page, `Pause ${queue}`).click();
     const click = () => button(page, 'Pause queue').click();
     return { page, click, done: `Paused ${queue}`, count: audited('queue.pause') };
   },
   'a pause of a key': async () => {
     const queue = await newQueue();
-    const page = await stage.open(`/queues/${queue}`);
+    const page = await open(`/queues/${queue}`);
     await chooseAction(page, 'Pause a key');
     await page.getByRole('dialog').getByLabel('Limit key').fill('acme');
     const click = () => page.getByRole('dialog').locator('[type=submit]').click();
@@ -106,19 +161,19 @@ const changes: Record<string, () => Promise<Change>> = {
     return { page, click, done: 'Paused key acme', count };
   },
   'an edit of a schedule': async () => {
-    const page = await stage.open(`/schedules/${await newSchedule()}?edit=yes`);
+    const page = await open(`/schedules/${await newSchedule()}?edit=yes`);
     await page.getByLabel('Type').fill('mine');
     const click = () => button(page, 'Save').click();
     return { page, click, done: /^(Changed|Saved) /, count: audited('schedule.put') };
   },
   'a trigger': async () => {
     const name = await newSchedule();
-    const page = await stage.open(`/schedules/${name}`);
+    const page = await open(`/schedules/${name}`);
     const count = async () => (await stage.client.schedules.get(name)).lastRuns.length;
     return { page, click: () => button(page, /^Trigger/).click(), done: /Enqueued task/, count };
   },
   'a new API key': async () => {
-    const page = await stage.open('/settings?part=keys');
+    const page = await open('/settings?part=keys');
     await button(page, 'Create an API key').click();
     await page.getByLabel('Name').fill(freshName('shop'));
     const click = () => button(page, 'Create key').click();
@@ -130,7 +185,7 @@ const changes: Record<string, () => Promise<Change>> = {
       scopes: ['read'],
       queues: ['*'],
     });
-    const page = await stage.open('/settings?part=keys');
+    const page = await open('/settings?part=keys');
     const click = async () => {
       await button(page, `Revoke ${name}`).click();
       await inDialog(page, 'Revoke key').click();
@@ -140,15 +195,44 @@ const changes: Record<string, () => Promise<Change>> = {
   'a rotation of a signing secret': async () => {
     const queue = await newQueue();
     await stage.client.queues.patch(queue, { push: { url: receiver().url } });
-    const page = await stage.open(`/queues/${queue}`);
+    const page = await open(`/queues/${queue}`);
     const click = async () => {
       await chooseAction(page, 'Rotate secret', 'More push actions');
       await button(page, 'Rotate it').click();
     };
     return { page, click, done: /previous secret expires/, count: audited('queue.rotate-push-secret') };
   },
+  'an undo': async () => {
+    const page = await open(`/tasks/${(await die()).id}`);
+    await button(page, 'Restart').click();
+    await expectShown(toast(page, 'Restarted task'));
+    const click = () => button(page, 'Undo').click();
+    return { page, click, done: 'is dead again', count: audited('operation.undo') };
+  },
+  'a cancellation': async () => {
+    const { id } = await stage.client.tasks.enqueue(await newQueue(), { payload: 1 });
+    const page = await open(`/tasks/${id}`);
+    const click = () => button(page, 'Cancel task').click();
+    return { page, click, done: `Task ${id} is cancelled`, count: audited('task.cancel') };
+  },
+  'a reset of a password': async () => {
+    const page = await open(`/settings?part=operators&open=${(await makeOperator(stage.spool)).id}`);
+    const click = async () => {
+      await button(page, 'Reset password').click();
+      await inDialog(page, 'Reset password').click();
+    };
+    return { page, click, done: 'Copy it now', count: audited('operator.update') };
+  },
+  'a new alert channel': async () => {
+    const page = await open('/alerts?create=yes');
+    await page.getByLabel('Name').fill(freshName('hook'));
+    await page.getByLabel('Type').selectOption('webhook');
+    await page.getByLabel('Address').fill(receiver().url);
+    const click = () => button(page, 'Save channel').click();
+    return { page, click, done: /^Saved hook/, count: audited('alert-channel.put') };
+  },
   'a silence': async () => {
-    const page = await stage.open('/alerts');
+    const page = await open('/alerts');
     await button(page, /^Silence/).click();
     await page.getByLabel('Reason').fill(freshName('outage'));
     const click = () => page.locator('form [type=submit]').click();
@@ -156,351 +240,244 @@ const changes: Record<string, () => Promise<Change>> = {
   },
 };
 
-const isChange = (route: Route): boolean => {
-  const request = route.request();
-  if (request.method() === 'GET' || /forecast|preview|check/.test(request.url())) return false;
-  return request.postData()?.includes('"dryRun":true') !== true;
-};
-
-/** Lets the next change reach Spool, and loses its answer. With `staysDown`, calls fail until the result is called. */
-const loseAnswer = async (page: Page, lose: (route: Route) => Promise<void>, staysDown: boolean) => {
-  let state: 'waiting' | 'down' | 'up' = 'waiting';
-  await page.route('**/v1/**', async (route) => {
-    if (state === 'down') return await lose(route);
-    if (state === 'up' || !isChange(route)) return await route.continue();
-    state = staysDown ? 'down' : 'up';
-    expect((await route.fetch({ headers: await route.request().allHeaders() })).ok()).toBe(true);
-    await lose(route);
-  });
-  return () => (state = 'up');
-};
-
-const cut = (route: Route) => route.abort('connectionreset');
-const gatewayPage = (route: Route) =>
-  route.fulfill({ status: 504, contentType: 'text/html', body: 'Timeout' });
-const unavailable = (detail: string) => (route: Route) =>
-  route.fulfill({
-    status: 503,
-    json: {
-      type: 'about:blank',
-      title: 'Unavailable',
-      status: 503,
-      code: 'unavailable',
-      requestId: '1',
-      detail,
-    },
-  });
+const unknown = (page: Page): Locator => toast(page, 'The outcome is unknown');
 
 const expectNoFailure = async (page: Page): Promise<void> =>
   expect((await page.getByRole('alert').allInnerTexts()).join()).not.toMatch(
-    /was not|were not|someone else/i,
+    /was not|were not|undo failed|test of .* failed|cannot be|someone else/i,
   );
 
-describe.each(Object.entries(changes))('The lost answer to %s', (_, prepare) => {
-  it('leads to the true outcome', async () => {
-    const { page, click, done, count } = await prepare();
-    const before = await count();
-    await loseAnswer(page, gatewayPage, false);
-
-    await click();
-
-    await expectShown(page.getByText(done).first());
-    await expectNoFailure(page);
-    expect(await count()).toBe(before + 1);
-  });
-
-  it('is an unknown outcome while Spool is away, and a second click does the work once', async () => {
-    const { page, click, done, count } = await prepare();
-    const before = await count();
-
-    const reconnect = await loseAnswer(page, cut, true);
-
-    await click();
-    await expectShown(toast(page, /The outcome (in .+ )?is unknown/).getByRole('link'));
-    await expectNoFailure(page);
-    // The second click comes before the page has caught up.
-    await page.evaluate('__TSR_ROUTER__.options.context.queryClient.invalidateQueries = async () => {}');
-    reconnect();
-    await click();
-
-    await expectShown(page.getByText(done).first());
-    await expectNoFailure(page);
-    expect(await count()).toBe(before + 1);
-    await page.evaluate('delete __TSR_ROUTER__.options.context.queryClient.invalidateQueries');
-  });
-});
-
-it('does not take its own change of rights for that of someone else', async () => {
-  const { id } = await stage.client.operators.create({
-    username: freshName('kim'),
-    role: 'viewer',
-    queues: ['*'],
-  });
-  const page = await stage.open(`/settings?part=operators&open=${id}`);
-  await page.getByLabel('Role').selectOption('operator');
-  const save = page.locator('form [type=submit]');
-  const reconnect = await loseAnswer(page, cut, true);
-  await save.click();
-  await expectShown(toast(page, 'The outcome is unknown'));
-  reconnect();
-
-  const saved = page.waitForResponse((response) => response.request().method() === 'PATCH');
-  await save.click();
-
-  expect((await saved).ok()).toBe(true);
-  await expectNoFailure(page);
-});
-
-const repeatNote = (page: Page): Locator => toast(page, 'counted as a repeat of your earlier try');
-
-/** Clicks while the connection is cut: before the change reaches Spool, or after it. */
-const clickInVain = async (page: Page, click: () => Promise<void>, arrives = true): Promise<void> => {
-  if (arrives) await loseAnswer(page, cut, true);
-  else await page.route('**/v1/**', cut);
+/** Clicks while changes get no answer, and lets the changes after that pass. */
+const clickInVain = async (
+  { page, click }: Pick<Change, 'page' | 'click'>,
+  ...next: Fate[]
+): Promise<void> => {
+  changesMeet(...next);
   await click();
-  await expectShown(toast(page, 'The outcome is unknown'));
-  await page.unrouteAll();
+  await expectShown(unknown(page));
+  changesMeet(passOn);
 };
 
-/** Opens a page without a new document, which would forget the earlier try. */
-const revisit = async (page: Page, address: string): Promise<void> => {
-  await page.evaluate("__TSR_ROUTER__.navigate({ to: '/joins' })");
-  await page.evaluate('__TSR_ROUTER__.options.context.queryClient.invalidateQueries()');
-  await page.evaluate(`__TSR_ROUTER__.navigate({ to: '${address}' })`);
+const sendAgain = (page: Page): Promise<void> => button(unknown(page), 'Send again').click();
+
+const expectDoneOnce = async ({ page, done, count }: Change, before: number): Promise<void> => {
+  await expectShown(page.getByText(done).first());
+  await expectGone(unknown(page));
+  await expectNoFailure(page);
+  expect(await count()).toBe(before + 1);
 };
 
-const awaitOperation = async (id: string, isReached: (operation: Operation) => boolean): Promise<void> => {
-  while (!isReached(await stage.client.operations.get(id))) await setTimeout(50);
-};
+describe.each(Object.entries(changes))('The lost answer to %s', (_, prepare) => {
+  it('comes from the other replica', async () => {
+    const change = await prepare();
+    const before = await change.count();
+    changesMeet(answerLost(gatewayPage(504)), passOn);
 
-const latestOperation = async (): Promise<string> => {
-  const id = (await stage.client.operations.list({ limit: 1 })).items[0]?.id ?? '';
-  await awaitOperation(id, ({ state }) => state === 'completed');
-  return id;
-};
+    await change.click();
 
-describe('The same change, made on purpose after an unknown outcome', () => {
-  it('cancels a task that has been restored since', async () => {
-    const { id } = await stage.client.tasks.enqueue(await newQueue(), { payload: 1 });
-    const page = await stage.open(`/tasks/${id}`);
-    const cancel = () => button(page, 'Cancel task').click();
-    await clickInVain(page, cancel);
-    await latestOperation();
-    await stage.client.operations.create({ action: 'restore', filter: { ids: [id] } });
-    await latestOperation();
-    await revisit(page, `/tasks/${id}`);
-
-    await cancel();
-
-    await expectShown(toast(page, `Task ${id} is cancelled`));
-    expect((await stage.client.tasks.get(id)).state).toBe('CANCELLED');
-    expect(await repeatNote(page).count()).toBe(0);
+    await expectDoneOnce(change, before);
   });
 
-  it('restarts a task whose restart has been undone', async () => {
-    const { page, click, done, count } = await changes['a restart']();
-    await clickInVain(page, click);
-    const id = await latestOperation();
-    await stage.client.operations.undo(id);
-    await awaitOperation(id, ({ undo }) => undo !== 'running');
-    const before = await count();
-    await revisit(page, new URL(page.url()).pathname);
+  it('is an unknown outcome until the request is sent again', async () => {
+    const change = await prepare();
+    const before = await change.count();
+    await clickInVain(change, answerLost(cut));
+    await change.page.evaluate('__TSR_ROUTER__.options.context.queryClient.invalidateQueries()');
+    await expectNoFailure(change.page);
 
-    await click();
+    await sendAgain(change.page);
 
-    await expectShown(toast(page, done));
-    expect(await count()).toBe(before + 1);
-  });
-
-  it('creates an API key anew after the first one has been revoked', async () => {
-    const { page, click, done, count } = await changes['a new API key']();
-    const name = await page.getByLabel('Name').inputValue();
-    await clickInVain(page, click);
-    const before = await count();
-    await button(page, 'Cancel').click();
-    await inDialog(page, /^Discard/).click();
-    await page.evaluate(
-      '__TSR_ROUTER__.options.context.queryClient.resetQueries({ queryKey: ["api-keys"] })',
-    );
-    await button(page, `Revoke ${name}`).click();
-    await inDialog(page, 'Revoke key').click();
-    await expectShown(toast(page, 'Revoked the key'));
-    await button(page, 'Create an API key').click();
-    await page.getByLabel('Name').fill(name);
-
-    await click();
-
-    await expectShown(page.getByText(done));
-    expect(await count()).toBe(before + 1);
-  });
-
-  it('says that a trigger was a repeat, and triggers at the next click', async () => {
-    const { page, click, done, count } = await changes['a trigger']();
-    await clickInVain(page, click);
-    const { pathname } = new URL(page.url());
-    await revisit(page, pathname);
-
-    await click();
-    await expectShown(repeatNote(page));
-    expect(await count()).toBe(1);
-    await revisit(page, pathname);
-    await click();
-
-    await expectShown(toast(page, done).nth(1));
-    expect(await count()).toBe(2);
+    await expectDoneOnce(change, before);
   });
 });
 
-it('does not skip the canary at the second click on Resume', async () => {
-  const queue = await newQueue();
-  for (let count = 0; count < 4; count += 1)
-    await makeDeadTask(stage.client, queue, { payload: count }, { message: 'Down' });
-  const { operations } = stage.client;
-  const { id } = await operations.create({
-    action: 'restart',
-    filter: { queue },
-    canary: 3,
-    ratePerSecond: 1,
+describe('A repeat that is refused before its key is looked at', () => {
+  it.each([
+    ['a missing permission', problem(403, 'forbidden', false)],
+    ['a rate limit', problem(429, 'rate_limited', false)],
+    ['a replica that stops', problem(503, 'unavailable', false)],
+    ['the sign-in page of a gateway', gatewayPage(200)],
+    ['a gateway without a route', gatewayPage(404)],
+  ])('leaves the outcome unknown: %s', async (_, refusal) => {
+    const change = await changes['a trigger']();
+    await clickInVain(change, answerLost(gatewayPage(502)), refusal);
+    await expectNoFailure(change.page);
+
+    await sendAgain(change.page);
+
+    await expectDoneOnce(change, 0);
   });
-  await operations.pause(id);
-  const page = await stage.open(`/operations/${id}`);
-  const reconnect = await loseAnswer(page, cut, true);
-  await button(page, 'Resume').click();
-  await expectShown(toast(page, 'The outcome is unknown'));
-  await awaitOperation(id, ({ state }) => state === 'canary');
-  reconnect();
-
-  await button(page, /^(Resume|Continue now)$/).click();
-
-  await expectShown(repeatNote(page));
-  expect(await operations.get(id)).toMatchObject({ state: 'canary', done: 3 });
 });
 
-describe('The refusal of a second try', () => {
-  it('names the save of a colleague', async () => {
-    const { page, click } = await changes['a configuration']();
-    await clickInVain(page, click, false);
-    await stage.client.queues.put(new URL(page.url()).pathname.split('/')[2] ?? '', { maxAttempts: 2 });
-
-    await click();
-
-    await expectShown(toast(page, /someone else/i));
+describe('A problem of Spool', () => {
+  it.each([true, undefined])('is an unknown outcome if mayHaveTakenEffect is %s', async (mayHave) => {
+    const change = await changes['a trigger']();
+    await clickInVain(change, answerLost(problem(503, 'unavailable', mayHave)));
+    await sendAgain(change.page);
+    await expectDoneOnce(change, 0);
   });
 
-  it('does not blame a colleague for an own save with other values', async () => {
-    const { page, click } = await changes['a configuration']();
-    await clickInVain(page, click);
-    await page.getByLabel('Attempts', { exact: true }).fill('8');
-
+  it('is a refusal otherwise', async () => {
+    const { page, click } = await changes['a trigger']();
+    changesMeet(problem(503, 'unavailable', false));
     await click();
+    await expectShown(toast(page, /was not triggered.*Not now/));
+  });
+});
 
-    await expectShown(toast(page, 'may have made the change at the first try'));
+describe('A form whose outcome is unknown', () => {
+  it('locks its fields, and sends the same request by the keyboard after the message is closed', async () => {
+    const change = await changes['a restart with another payload']();
+    const { page } = change;
+    const before = await change.count();
+    await clickInVain(change, answerLost(cut));
+    expect(await page.getByRole('dialog').getByLabel('Payload', { exact: true }).isDisabled()).toBe(true);
+    await expectShown(page.getByRole('dialog').locator('button:focus', { hasText: 'Send again' }));
+    await expectNoBarrier(page);
+    await button(unknown(page), 'Close').click();
+
+    await inDialog(page, 'Send again').press('Enter');
+
+    await expectDoneOnce(change, before);
+  });
+
+  it('names the save of a colleague if its own has not arrived', async () => {
+    const change = await changes['a configuration']();
+    const { page } = change;
+    await clickInVain(change, cut);
+    await stage.client.queues.put(new URL(page.url()).pathname.split('/')[2], { maxAttempts: 2 });
+
+    await sendAgain(page);
+
+    await expectShown(page.locator('form').getByText(/someone else/));
+    await expectGone(unknown(page));
+    expect(await page.getByLabel('Attempts', { exact: true }).isEnabled()).toBe(true);
+  });
+
+  it('reports a refusal also after it has been closed', async () => {
+    const change = await changes['a configuration']();
+    const { page } = change;
+    await clickInVain(change, cut);
+    await stage.client.queues.put(new URL(page.url()).pathname.split('/')[2], { maxAttempts: 2 });
+    await button(page, 'Close the panel').click();
+    await expectShown(page.getByText('What you entered may not have been saved.'));
+    await inDialog(page, 'Discard').click();
+
+    await sendAgain(page);
+
+    await expectShown(toast(page, /Your change was not made.*someone else/));
+  });
+});
+
+it('triggers once for a double click on the same button, and again for a later click', async () => {
+  const change = await changes['a trigger']();
+  const { page, click, count } = change;
+  await clickInVain(change, answerLost(cut));
+
+  await button(page, /^Send again: Trigger/).dblclick();
+
+  await expectDoneOnce(change, 0);
+  await until('a second run', async () => (await count()) === 2 || click().then(() => false));
+});
+
+describe('A change of several requests', () => {
+  const saveInTwoRequests = async (): Promise<Change & { readonly queue: string }> => {
+    const queue = await newQueue({ retention: { keepDead: true } });
+    const page = await open(`/queues/${queue}?edit=yes`);
+    await page.getByLabel('Attempts', { exact: true }).fill('9');
+    await page.getByText('Dead and completed tasks').click();
+    await page.getByLabel('Restarted tasks are kept').fill('2 d');
+    const click = () => button(page, 'Save').click();
+    return { queue, page, click, done: /^Changed /, count: audited('queue.patch') };
+  };
+
+  it('goes on after the request whose answer was lost', async () => {
+    const change = await saveInTwoRequests();
+    const before = await change.count();
+    await clickInVain(change, answerLost(cut));
+
+    await sendAgain(change.page);
+
+    await expectDoneOnce(change, before);
+    expect((await stage.client.queues.get(change.queue)).retention.deadMs).toBe(2 * 86_400_000);
+  });
+
+  it('says what has been saved if a later request is refused', async () => {
+    const { page, click } = await saveInTwoRequests();
+    changesMeet(passOn, problem(503, 'unavailable', false));
+    await click();
+    await expectShown(toast(page, 'saved everything except the time to keep dead tasks'));
+  });
+
+  it('reports an operation whose progress cannot be read as begun', async () => {
+    const { page, click } = await changes['a restart']();
+    changesMeet((call) => {
+      fateOfReads = cut;
+      return passOn(call);
+    });
+    await click();
+    await expectShown(toast(page, /The restart of 1 task has begun/));
     await expectNoFailure(page);
   });
+});
 
-  it('says that the name of a queue is taken', async () => {
-    const { name } = await stage.client.queues.patch(await newQueue(), { maxAttempts: 2 });
-    const page = await stage.open('/queues?create=yes');
-    await page.getByLabel('Name', { exact: true }).fill(name);
-    const click = () => page.locator('form [type=submit]').click();
-    await clickInVain(page, click, false);
+describe('After the end of the session', () => {
+  const loseSession = async () => {
+    const { username } = await makeOperator(stage.spool, { role: 'operator', queues: ['*'] });
+    const session = await signIn(stage.spool.url, username, operatorPassword);
+    const name = await newSchedule();
+    const page = await open(`/schedules/${name}`, session);
+    await clickInVain({ page, click: () => button(page, /^Trigger/).click() }, answerLost(cut));
+    await signOut(page);
+    return { page, username, name };
+  };
 
-    await click();
+  it('the same operator learns that the change was made', async () => {
+    const { page, username, name } = await loseSession();
+    await enterCredentials(page, username, operatorPassword);
 
-    await expectShown(page.getByText(/exists/).first());
+    await sendAgain(page);
+
+    await expectShown(toast(page, 'Spool has made the change'));
+    await expectNoFailure(page);
+    expect((await stage.client.schedules.get(name)).lastRuns).toHaveLength(1);
+  });
+
+  it('another operator is not offered the request', async () => {
+    const { page } = await loseSession();
+    await enterCredentials(page, (await makeOperator(stage.spool)).username, operatorPassword);
+    await expectShown(button(page, /Account and display/));
+    await expectGone(unknown(page));
   });
 });
 
-describe('A new alert channel with a lost answer', () => {
-  const fillChannel = async (url: string) => {
-    const page = await stage.open('/alerts');
+describe('A call without a key', () => {
+  it('is sent once, and its outcome is unknown', async () => {
     const name = freshName('hook');
-    await button(page, 'Add a channel').click();
-    await page.getByLabel('Name').fill(name);
-    await page.getByLabel('Type').selectOption('webhook');
-    await page.getByLabel('Address').fill(url);
-    return { page, name, save: () => button(page, 'Save channel').click() };
-  };
+    await stage.client.alerts.putChannel(name, { type: 'webhook', url: receiver().url });
+    const page = await open('/alerts');
+    const before = await audited('alert-channel.test')();
+    changesMeet(answerLost(gatewayPage(504)), passOn);
 
-  it('is saved at the second click, although the list shows it', async () => {
-    const { page, name, save } = await fillChannel(receiver().url);
-    await clickInVain(page, save);
-    await page.evaluate('__TSR_ROUTER__.options.context.queryClient.invalidateQueries()');
-    await expectShown(page.getByRole('row').filter({ hasText: name }));
+    await button(page, `Test ${name}`).click();
 
-    await save();
-
-    await expectShown(toast(page, `Saved ${name}`));
+    await expectShown(unknown(page));
+    await expectNoFailure(page);
+    expect(await audited('alert-channel.test')()).toBe(before + 1);
   });
 
-  it('shows the refusal of its address at the field', async () => {
-    const { page, save } = await fillChannel('');
-    await page.route('**/alert-channels/*', gatewayPage, { times: 1 });
+  it('points to the new password', async () => {
+    const { username } = await makeOperator(stage.spool);
+    const page = await open('/settings', await signIn(stage.spool.url, username, operatorPassword));
+    await page.getByLabel('Current password', { exact: true }).fill(operatorPassword);
+    for (const label of ['New password', 'New password again'])
+      await page.getByLabel(label, { exact: true }).fill('the second long password');
+    changesMeet(answerLost(gatewayPage(504)), passOn);
 
-    await save();
+    await button(page, 'Change password').click();
 
-    await expectShown(page.getByText('enter its address').first());
-    expect(await page.locator('form').innerText()).not.toMatch(/unknown|\/url/);
-  });
-});
-
-it('points to the new password when the answer to its change is lost', async () => {
-  const page = await stage.open('/settings');
-  // The change of the stage's password would lock the other tests out.
-  const own = { username: freshName('kim'), password: 'the first long password' };
-  await stage.client.operators.create({ ...own, role: 'viewer', queues: ['*'] });
-  const context = await page.context().browser()?.newContext();
-  const tab = await context?.newPage();
-  if (tab === undefined) throw new Error('The stage has no browser.');
-  const signIn = async (password: string) => {
-    await tab.getByLabel('Username').fill(own.username);
-    await tab.getByLabel('Password', { exact: true }).fill(password);
-    await button(tab, 'Sign in').click();
-  };
-  await tab.goto(page.url());
-  await signIn(own.password);
-  await tab.getByLabel('Current password', { exact: true }).fill(own.password);
-  for (const label of ['New password', 'New password again'])
-    await tab.getByLabel(label, { exact: true }).fill('the second long password');
-  // Playwright's own fetch would keep the cookie of the response.
-  await tab.route('**/session/password', async (route) => {
-    const request = route.request();
-    await fetch(request.url(), {
-      method: 'POST',
-      headers: await request.allHeaders(),
-      body: request.postData(),
-    });
-    await cut(route);
-  });
-
-  await button(tab, 'Change password').click();
-
-  await expectShown(tab.getByText('The new password is probably the valid one.'));
-  await signIn('the second long password');
-  await expectShown(button(tab, 'Change password'));
-  await context?.close();
-});
-
-describe('A response of Spool that it is unavailable', () => {
-  it('is an unknown outcome with a link if it leaves the commit open', async () => {
-    const { page, click } = await changes['a restart']();
-    const open = 'The connection was lost: this may have taken effect. Check before you send it again.';
-    const reconnect = await loseAnswer(page, unavailable(open), true);
-
-    await click();
-    await expectShown(toast(page, 'The outcome is unknown'));
-    reconnect();
-    await toast(page, 'The outcome is unknown').getByRole('link', { name: 'the operations' }).click();
-
-    await expectShown(page.getByRole('heading', { name: 'Operations' }));
-  });
-
-  it('stays a refusal otherwise', async () => {
-    const { page, click } = await changes['a trigger']();
-    await page.route('**/trigger', unavailable('This replica is stopping: try again.'));
-
-    await click();
-
-    await expectShown(toast(page, /was not.*This replica is stopping/));
+    await expectShown(page.getByText('The new password is probably the valid one.'));
+    await enterCredentials(page, username, 'the second long password');
+    await expectShown(button(page, 'Change password'));
   });
 });

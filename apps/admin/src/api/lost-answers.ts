@@ -21,7 +21,7 @@ export class UnusualOutcome extends Error {
 
 const mayHaveTakenEffect = (error: unknown): boolean =>
   error instanceof SpoolProblem
-    ? error.status >= 500
+    ? error.mayHaveTakenEffect
     : error instanceof SpoolConnectionError || error instanceof SpoolTimeoutError;
 
 /** Spool gives these refusals only to a request whose key it has not stored. Others, such as a 401 or 429, come first. */

@@ -48,12 +48,12 @@ const watchDocument = `{
 
 /**
  * Unmounts the page and its layout, and drops toasts and responses. TanStack publishes its router as `__TSR_ROUTER__`.
- * Returns false when the document is not the console, or has settings that only a new document forgets.
+ * Returns false when the document is not the console, or has settings or requests that only a new document forgets.
  */
 const emptyConsole = `(async () => {
   const router = window.__TSR_ROUTER__;
   if (router === undefined) return false;
-  const hasSettings = localStorage.length > 0;
+  const hasState = localStorage.length > 0 || document.body.textContent.includes('Send again');
   localStorage.clear();
   // Every address of the console has a page, so the tests add one without.
   if (router.routesByPath['/no-page'] === undefined) {
@@ -67,7 +67,7 @@ const emptyConsole = `(async () => {
   while (document.querySelector('.app-layout, .mantine-Notification-root')) await new Promise(requestAnimationFrame);
   router.clearCache();
   router.options.context.queryClient.clear();
-  return !hasSettings;
+  return !hasState;
 })()`;
 
 /** A session of an operator; null for none. */

@@ -7,13 +7,15 @@ import { ActionButton } from '../../ui/buttons/buttons.js';
 import { unansweredRequests, type UnansweredRequest } from '../../ui/forms/unanswered.js';
 import { useObservable } from '../../ui/observable.js';
 import { AbsoluteTime } from '../../ui/time/time.js';
-import { describeError } from '../reads/query-result.js';
+import { describeError, mayBeGatewaySignIn } from '../reads/query-result.js';
 import { lastingToast } from './toasts.js';
 
-/** Spool's own words on an open outcome are advice for programs, and the ended session is over once this is read. */
-const hasReason = (error: Error): boolean =>
-  !(error instanceof SpoolProblem && error.status >= 500 && error.code !== 'unexpected_answer') &&
-  !isSignedOut(error);
+/** What keeps Spool from answering, if the operator can do something about it. A reload would forget the request. */
+const adviceOn = (error: Error): string | false => {
+  if (mayBeGatewaySignIn(error)) return 'If your sign-in at a gateway has ended, renew it in another tab.';
+  const isRefusal = error instanceof SpoolProblem && !error.mayHaveTakenEffect && !isSignedOut(error);
+  return isRefusal && `The latest try was turned away: ${describeError(error)}`;
+};
 
 const toastOf = ({ key, sentAt, error, sendAgain }: UnansweredRequest): NotificationData => ({
   ...lastingToast,
@@ -24,7 +26,7 @@ const toastOf = ({ key, sentAt, error, sendAgain }: UnansweredRequest): Notifica
     <>
       <p className="dialog-text">
         Spool may have made your change of <AbsoluteTime at={sentAt} />. Send it again to find out: it takes
-        effect only once. {hasReason(error) && describeError(error)}
+        effect only once. {adviceOn(error)}
       </p>
       <span aria-live="off">
         <ActionButton

@@ -12,7 +12,7 @@ import { describeIssue, inConsoleWords } from './console-words.js';
  * A gateway whose own sign-in has ended redirects the console's requests. The browser reports a redirect to another host
  * as a failed connection. Only a reload takes the operator to the gateway's sign-in.
  */
-const mayBeGatewaySignIn = (error: Error): boolean =>
+export const mayBeGatewaySignIn = (error: Error): boolean =>
   error instanceof SpoolConnectionError ||
   (error instanceof SpoolProblem && error.code === 'unexpected_answer' && error.status < 404);
 

@@ -43,8 +43,10 @@ const sendAgainLabel = 'Send again';
 const useSendAgain = (props: ActionButtonProps): ActionButtonProps => {
   const { sendAgain = null } = useUnanswered(props.isBusy === true) ?? {};
   if (sendAgain === null) return props;
-  const name = `${sendAgainLabel}: ${props.name ?? props.label}`;
-  return { ...props, label: sendAgainLabel, name, onClick: sendAgain, isBusy: false, disabledReason: null };
+  // The column of a row's button has room for one word.
+  const label = props.size === 'compact-xs' ? 'Resend' : sendAgainLabel;
+  const name = `${label}: ${props.name ?? props.label}`;
+  return { ...props, label, name, onClick: sendAgain, isBusy: false, disabledReason: null };
 };
 
 /** A button that can be focused while it is disabled or busy, and shows why it is disabled. */
