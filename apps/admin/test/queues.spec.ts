@@ -297,7 +297,7 @@ describe('a queue', () => {
 
     await form.getByRole('button', { name: 'Save' }).click();
 
-    await expectShown(form.getByText('The queue was changed by someone else.'));
+    await expectShown(form.getByText('This was changed by someone else.'));
     expect(await stage.client.queues.get('configured')).toMatchObject({ maxAttempts: 7 });
   });
 

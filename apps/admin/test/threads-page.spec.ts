@@ -85,7 +85,7 @@ describe('Threads', () => {
     await expectShown(row('customer-4711').getByRole('button', { name: 'Restart in front' }));
     await expectShown(row('account-88').getByText('Blocked for 19 min'));
     await expectShown(row('account-88').getByRole('button', { name: 'Retry now' }));
-    await expectShown(row('tenant-acme').getByText('Queue exports has no worker.'));
+    await expectShown(row('tenant-acme').getByText('No worker asks for tasks of exports.'));
     await expectShown(row('device-7f3a').getByRole('link', { name: 'reading ×8, completed' }));
     expect((await threadIds()).slice(0, 3)).toEqual(['customer-4711', 'account-88', 'tenant-acme']);
     await expectSoundPage(page, 'Currency XOF', picturesOf('threads'));

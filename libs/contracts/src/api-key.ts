@@ -11,6 +11,22 @@ export const queuePattern = z
   .string()
   .regex(/^[A-Za-z0-9._*-]{1,100}$/, 'A queue pattern is a queue name in which * stands for any characters.');
 
+/** Matches a name against a pattern with `*` wildcards. It avoids a regular expression, which could backtrack badly. */
+export const patternMatches = (pattern: string, name: string): boolean => {
+  const [start = '', ...parts] = pattern.split('*');
+  const end = parts.pop();
+  if (end === undefined) return name === pattern;
+  if (name.length < start.length + end.length || !name.startsWith(start) || !name.endsWith(end)) return false;
+  const middle = name.slice(start.length, name.length - end.length);
+  let from = 0;
+  for (const part of parts) {
+    const at = middle.indexOf(part, from);
+    if (at === -1) return false;
+    from = at + part.length;
+  }
+  return true;
+};
+
 /** The queues that a key or an operator may access. */
 export const queuePatterns = z.array(queuePattern).min(1).max(limits.queuePatterns);
 

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { paragraphs } from './descriptions.js';
+import { isObject } from './json.js';
 import { pageOf, paging } from './paging.js';
 import { auditAction, route } from './route.js';
 import { decimalId, queueName } from './scalars.js';
@@ -86,6 +87,13 @@ export const auditTargetName = ({
   const name = after?.[member] ?? before?.[member];
   if (typeof name === 'string') return name;
   return actor.type === type && actor.id === id ? actor.name : id;
+};
+
+/** The task of an operation that was started for a single id, such as a restart in the console; otherwise null. */
+export const auditedTaskOf = ({ target, after }: AuditEntry): string | null => {
+  const filter = target.type === 'operation' && after?.['filter'];
+  const ids = isObject(filter) && filter['ids'];
+  return Array.isArray(ids) && ids.length === 1 && typeof ids[0] === 'string' ? ids[0] : null;
 };
 
 /** The filter of the audit log. */

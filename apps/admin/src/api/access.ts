@@ -11,21 +11,32 @@ export const useApiKeys = () =>
 
 const keyNamesStaleMs = 60_000;
 
-/** The names of the API keys by their ids. Only administrators of all queues may read them. */
+/**
+ * The names of the API keys by their ids. A name that several keys have is followed by the id. Only administrators of all
+ * queues may read them.
+ */
 export const useKeyNames = (): ReadonlyMap<string, string> | undefined => {
   const session = useSession().data;
   return useQuery({
     queryKey: ['api-key-names'],
     queryFn: async ({ signal }) => {
-      const names = new Map<string, string>();
-      for await (const { id, name } of client.apiKeys.list({ limit: limits.listItems }, { signal }))
-        names.set(id, name);
-      return names;
+      const keys = await Array.fromAsync(client.apiKeys.list({ limit: limits.listItems }, { signal }));
+      const byName = Map.groupBy(keys, ({ name }) => name);
+      return new Map(
+        keys.map(({ id, name }) => [id, byName.get(name)?.length === 1 ? name : `${name} (${id})`]),
+      );
     },
     enabled: session !== undefined && administersAll(session),
     staleTime: keyNamesStaleMs,
     meta: { changes: [] },
   }).data;
+};
+
+/** The name of one API key. A revoked key also gets its id if another key has its name. */
+export const useKeyName = (id: string, name: string): string => {
+  const names = useKeyNames() ?? new Map<string, string>();
+  const isTaken = [...names].some(([other, its]) => its === name || its === `${name} (${other})`);
+  return names.get(id) ?? (isTaken ? `${name} (${id})` : name);
 };
 
 export const useCreateKey = () =>

@@ -43,13 +43,18 @@ describe('a duration', () => {
     ['250 ms', 250],
     [' 2 m ', 120_000],
     ['0 s', 0],
+    ['1,000 ms', 1_000],
+    ['0.125 s', 125],
   ])('parses %j as %d ms', (text, durationMs) => {
     expect(parseDuration(text)).toBe(durationMs);
   });
 
-  it.each(['', '30', 'soon', '-1 s', '1 fortnight', '1 s 2 s'])('rejects %j', (text) => {
-    expect(parseDuration(text)).toBeNull();
-  });
+  it.each(['', '30', 'soon', '-1 s', '1 fortnight', '1 s 2 s', '1.000 ms', '1,5 h', '1,60 s'])(
+    'rejects %j',
+    (text) => {
+      expect(parseDuration(text)).toBeNull();
+    },
+  );
 
   it.each([0, 1, 1_500, 30_000, 3_600_000, 86_400_000, 34_560_000_000])(
     'parses the exact format of %d ms',

@@ -86,7 +86,14 @@ const unitAliases: Readonly<Record<string, Unit>> = {
   days: 'd',
 };
 
-const durationPattern = /^(\d+(?:\.\d+)?)\s*([a-z]*)$/i;
+/** Parses a whole number, also as the console shows it: `1,000`. Null for any other text, such as `1.000`. */
+export const parseWholeNumber = (text: string): number | null =>
+  /^-?(?:\d+|[1-9]\d{0,2}(?:,\d{3})+)$/.test(text.trim()) ? Number(text.replaceAll(',', '')) : null;
+
+/** In many countries, `1.000` means a thousand. So a number of that form is no decimal. */
+const decimalPattern = /^(?![1-9]\d{0,2}\.\d{3}$)\d+\.\d+$/;
+
+const durationPattern = /^([\d.,]+)\s*([a-z]*)$/i;
 
 const largestFirst = ['d', 'h', 'min', 's', 'ms'] as const satisfies readonly Unit[];
 
@@ -101,12 +108,16 @@ export const formatExactDuration = (durationMs: number): string => {
 
 /** Parses a duration such as `30 s`, `1.5 h` or `7 d` into milliseconds; null when the text is not valid. */
 export const parseDuration = (text: string): number | null => {
-  const [, count, suffix = ''] = durationPattern.exec(text.trim()) ?? [];
-  if (count === undefined) return null;
+  const [, digits = '', suffix = ''] = durationPattern.exec(text.trim()) ?? [];
+  const count = decimalPattern.test(digits) ? Number(digits) : parseWholeNumber(digits);
+  if (count === null) return null;
   const lower = suffix.toLowerCase();
   const unit = isUnit(lower) ? lower : unitAliases[lower];
-  return unit === undefined ? null : Math.round(Number(count) * unitMs[unit]);
+  return unit === undefined ? null : Math.round(count * unitMs[unit]);
 };
+
+/** What a field says of an end that is not in the future. */
+export const passedTimeText = 'This time has passed. Choose a later one.';
 
 /** The zone in which the console shows times. */
 export type TimeZone = 'utc' | 'local';

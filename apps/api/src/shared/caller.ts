@@ -1,4 +1,5 @@
 import {
+  patternMatches,
   type AuditAction,
   type AuditActor,
   type ChangingRoute,
@@ -28,22 +29,6 @@ export const systemCaller: Caller = {
   permissions: new Set(),
   queuePatterns: ['*'],
   sharesThreads: true,
-};
-
-/** Matches a name against a pattern with `*` wildcards. It avoids a regular expression, which could backtrack badly. */
-export const patternMatches = (pattern: string, name: string): boolean => {
-  const [start = '', ...parts] = pattern.split('*');
-  const end = parts.pop();
-  if (end === undefined) return name === pattern;
-  if (name.length < start.length + end.length || !name.startsWith(start) || !name.endsWith(end)) return false;
-  const middle = name.slice(start.length, name.length - end.length);
-  let from = 0;
-  for (const part of parts) {
-    const at = middle.indexOf(part, from);
-    if (at === -1) return false;
-    from = at + part.length;
-  }
-  return true;
 };
 
 /** Whether a caller may access a queue. A queue that the caller may not access is reported as not existing. */

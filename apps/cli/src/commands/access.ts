@@ -1,4 +1,5 @@
 import {
+  auditedTaskOf,
   type ApiKey,
   auditAction,
   type AuditAction,
@@ -229,6 +230,8 @@ const describeTarget = (entry: AuditEntry): string => {
   const { action, target, after } = entry;
   const limitKey = action.startsWith('limit-key.') && isObject(after) ? after['limitKey'] : undefined;
   if (typeof limitKey === 'string') return `limit key ${limitKey}`;
+  const taskId = auditedTaskOf(entry);
+  if (taskId !== null) return `task ${taskId}, operation ${target.id}`;
   return target.id === null ? target.type : `${target.type} ${auditTargetName(entry)}`;
 };
 

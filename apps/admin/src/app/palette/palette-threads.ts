@@ -78,7 +78,8 @@ const describeStrip = ({
       : stuck === null
         ? task && taskStatusLabel(task)
         : reasonWords[stuck.reason],
-    task?.type ?? task?.queue ?? queue,
+    task?.type ?? (queue === null && task?.queue),
+    queue !== null && `in ${queue}`,
     cause && errorLine({ error: cause, headline }),
     behind > 0 && counted(behind, 'task waits', 'tasks wait'),
   ]

@@ -10,7 +10,7 @@ import { QueueLink, ThreadLink } from '../addresses/links.js';
 import { useMayOpen } from '../addresses/page-access.js';
 import { PartResult } from '../reads/query-result.js';
 import { detailOf, phraseOf } from './activity-text.js';
-import { Target } from './audit-columns.js';
+import { OperationTarget, Target } from './audit-columns.js';
 import './activity-section.css';
 
 interface EntryProps {
@@ -20,6 +20,7 @@ interface EntryProps {
 const LinkedTarget = ({ entry }: EntryProps) => {
   const { action, target, queue } = entry;
   if (target.id === null) return <Target entry={entry} />;
+  if (target.type === 'operation') return <OperationTarget id={target.id} />;
   if (action === 'queue.delete') return <IsolatedText text={target.id} />;
   if (target.type === 'thread')
     return (
@@ -45,6 +46,7 @@ const Sentence = ({ entry, namesQueue }: EntryProps & { readonly namesQueue: boo
   const limitKey = entry.after?.['limitKey'];
   const partOf = (part: string) => {
     if (part === '{target}') return <LinkedTarget entry={entry} />;
+    if (part === '{task}') return <Target entry={entry} />;
     if (part === '{key}') return <IsolatedText text={typeof limitKey === 'string' ? limitKey : ''} />;
     return part === '{queue}' ? <QueueLink queue={queue} /> : part;
   };
@@ -55,7 +57,7 @@ const Sentence = ({ entry, namesQueue }: EntryProps & { readonly namesQueue: boo
         <IsolatedText text={actor.type === 'system' ? 'Spool' : actor.name} />
       </strong>{' '}
       {phraseOf(entry, namesQueue)
-        .split(/({target}|{queue}|{key})/)
+        .split(/({target}|{queue}|{key}|{task})/)
         .map((part, index) => (
           <Fragment key={index}>{partOf(part)}</Fragment>
         ))}

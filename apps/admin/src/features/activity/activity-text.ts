@@ -1,4 +1,5 @@
 import {
+  auditedTaskOf,
   actionTraits,
   type AuditAction,
   type AuditEntry,
@@ -103,12 +104,14 @@ const bulkPhraseOf = (entry: AuditEntry): string | null => {
   const action = operationAction.safeParse(entry.after?.['action']).data;
   if (entry.target.type !== 'operation' || action === undefined) return null;
   const noun = actionTraits[action].subject.replace('failed', 'held');
-  return `started {target} to ${bulkVerbs[action] ?? action} ${counted(countOf(entry) ?? 0, noun)} {in}`;
+  const subjects =
+    auditedTaskOf(entry) !== null && countOf(entry) === 1 ? '{task}' : counted(countOf(entry) ?? 0, noun);
+  return `started {target} to ${bulkVerbs[action] ?? action} ${subjects} {in}`;
 };
 
 /**
  * What the actor of an entry did. It has only the console's own words: `{target}` stands for the target, `{key}` for a limit
- * key, and `{queue}` for the queue, which is left out unless `namesQueue`.
+ * key, `{task}` for the only task of an operation, and `{queue}` for the queue, which is left out unless `namesQueue`.
  */
 export const phraseOf = (entry: AuditEntry, namesQueue: boolean): string => {
   const phrase = bulkPhraseOf(entry) ?? phrases[entry.action] ?? `did ${entry.action} on {target} {in}`;

@@ -1,6 +1,13 @@
-import { type AuditActor, type AuditEntry, auditTargetLabels, auditTargetName } from '@spool/contracts';
+import {
+  auditedTaskOf,
+  type AuditActor,
+  type AuditEntry,
+  auditTargetLabels,
+  auditTargetName,
+} from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { CSSProperties, ReactNode } from 'react';
+import { useKeyName } from '../../api/access.js';
 import type { Column } from '../../ui/tables/columns.js';
 import { Name } from '../../ui/text/name.js';
 import { Dash, UntrustedText } from '../../ui/text/text.js';
@@ -16,28 +23,45 @@ const Labelled = ({ label, children }: { readonly label: string; readonly childr
   </span>
 );
 
+const KeyName = ({ id, name }: { readonly id: string; readonly name: string }) => (
+  <Name text={useKeyName(id, name)} isPlain />
+);
+
 /** The operator, API key or system that acted. */
-export const Actor = ({ actor: { type, name } }: { readonly actor: Pick<AuditActor, 'type' | 'name'> }) => (
-  <Labelled label={type === 'api-key' ? 'key ' : ''}>
-    <Name text={name} isPlain />
+export const Actor = ({ actor }: { readonly actor: Omit<AuditActor, 'id'> & Partial<AuditActor> }) => (
+  <Labelled label={actor.type === 'api-key' ? 'key ' : ''}>
+    {actor.type === 'api-key' && actor.id ? (
+      <KeyName id={actor.id} name={actor.name} />
+    ) : (
+      <Name text={actor.name} isPlain />
+    )}
   </Labelled>
 );
 
-/** The target of an action, as a link where it has a page. */
+export const OperationTarget = ({ id }: { readonly id: string }) => (
+  <Link to="/operations/$operationId" params={{ operationId: id }}>
+    operation <span className="untrusted">{id}</span>
+  </Link>
+);
+
+/** The target of an action, as a link where it has a page. An operation on a single task is named by that task. */
 export const Target = ({ entry }: { readonly entry: AuditEntry }) => {
   const { type, id } = entry.target;
   if (id === null) return auditTargetLabels[type];
   if (type === 'queue') return <QueueLink queue={id} />;
   if (type === 'task') return <TaskLink id={id} />;
-  if (type === 'operation')
+  const taskId = auditedTaskOf(entry);
+  if (taskId !== null)
     return (
-      <Link to="/operations/$operationId" params={{ operationId: id }}>
-        operation <span className="untrusted">{id}</span>
-      </Link>
+      <span>
+        task <TaskLink id={taskId} />
+      </span>
     );
+  if (type === 'operation') return <OperationTarget id={id} />;
+  const name = auditTargetName(entry) ?? id;
   return (
     <Labelled label={`${auditTargetLabels[type]} `}>
-      <Name text={auditTargetName(entry) ?? id} />
+      {type === 'api-key' ? <KeyName id={id} name={name} /> : <Name text={name} />}
     </Labelled>
   );
 };
@@ -58,7 +82,7 @@ export const auditColumns: readonly Column<AuditEntry>[] = [
     namesOf: (entry) => [auditTargetName(entry)],
     widthBesideName: 66,
     hasOwnLineOnPhone: true,
-    idOf: (entry) => /^\d{1,19}$/.exec(auditTargetName(entry) ?? '')?.[0] ?? null,
+    idOf: (entry) => auditedTaskOf(entry) ?? /^\d{1,19}$/.exec(auditTargetName(entry) ?? '')?.[0] ?? null,
     widthBeforeId: 66,
     cell: (entry) => <Target entry={entry} />,
   },

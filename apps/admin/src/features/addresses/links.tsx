@@ -5,7 +5,7 @@ import type { KeyboardEventHandler } from 'react';
 import { shortenId } from '../../ui/format.js';
 import type { Column } from '../../ui/tables/columns.js';
 import { Name } from '../../ui/text/name.js';
-import { Dash, UntrustedText } from '../../ui/text/text.js';
+import { Dash, IsolatedText, UntrustedText } from '../../ui/text/text.js';
 import { QueueName } from './queue-name.js';
 
 interface TaskLinkProps {
@@ -71,6 +71,19 @@ export const threadColumn = <Row extends ThreadRow>(options: Partial<Column<Row>
   cell: ({ threadId, queue }) => <ThreadLink threadId={threadId} queue={queue} />,
   ...options,
 });
+
+/** A column of threads whose `queue` is their scope. It names that queue, because two queues can use one thread id. */
+export const scopedThreadColumn = <Row extends ThreadRow>(options: Partial<Column<Row>> = {}): Column<Row> =>
+  threadColumn({
+    widthBesideName: 120,
+    cell: ({ threadId, queue }) => (
+      <span className="member">
+        <ThreadLink threadId={threadId} queue={queue} />
+        {queue !== null && <IsolatedText className="faint" title={queue} text={`in ${queue}`} />}
+      </span>
+    ),
+    ...options,
+  });
 
 /** A link to a queue; a dash for none. */
 export const QueueLink = ({ queue }: { readonly queue: string | null }) =>

@@ -13,6 +13,8 @@ interface PanelFormProps extends FormFailureProps {
   /** The accessible name, when the panel has more than the form. */
   readonly label?: string;
   readonly submitLabel: string;
+  /** Why the operator may not save the form; null if they may. An address can open a form whose button is disabled. */
+  readonly missingPermission: string | null;
   readonly isBusy: boolean;
   readonly onSubmit: FormEventHandler;
   readonly onClose: () => void;
@@ -21,7 +23,14 @@ interface PanelFormProps extends FormFailureProps {
 
 /** A form in a panel, with its error and its buttons. Its call must end in `afterSave`, or the panel asks before it closes. */
 export const PanelForm = (props: PanelFormProps) => {
-  const { label, submitLabel, isBusy, onSubmit, onClose, children, ...failure } = props;
+  const { label, submitLabel, missingPermission, isBusy, onSubmit, onClose, children, ...failure } = props;
+  if (missingPermission !== null)
+    return (
+      <div className="notice">
+        <h2>You may not do this</h2>
+        <p>{missingPermission}</p>
+      </div>
+    );
   // Fields keep keys from the panel. React also reports the keys of a dialog that the form has opened.
   const closeOnEscape = ({ key, defaultPrevented, target, currentTarget }: KeyboardEvent) => {
     const isInForm = target instanceof Node && currentTarget.contains(target);

@@ -134,7 +134,7 @@ const unfinished = (count: number): string =>
   `${formatCount(count)} ${count === 1 ? 'has' : 'have'} not finished`;
 
 /** How the tasks of a restart or of one of its errors have ended, or what has become of them since. */
-export const describeResults = (counts: Pick<Operation, 'verified' | 'current'>): string => {
+export const describeResults = (counts: Pick<Operation, 'verified' | 'undone' | 'current'>): string => {
   const current = changedCounts(counts);
   if (current !== null) return joinList(currentPhrases(current));
   const { passed, failedAgain, deleted, waiting } = counts.verified;
@@ -224,7 +224,10 @@ const describeUndoneRestart = (operation: DescribedOperation): string => {
   const gone = removed === 0 ? '' : `; ${formatCount(removed)} had been cancelled or deleted`;
   const kept = started === 0 ? '' : `; ${formatCount(started)} had already started and are unchanged`;
   const rest = waiting === 0 ? '' : ` Of these, ${unfinished(waiting)}.`;
-  return `${counted(undone, 'task is', 'tasks are')} dead again${gone}${kept}.${rest}`;
+  const { dead = undone, unchecked = 0 } = operation.current ?? {};
+  return dead + unchecked < undone
+    ? `The undo made ${counted(undone, 'task')} dead again${gone}${kept}.${rest} Dead tasks have been restarted or deleted since.`
+    : `${counted(undone, 'task is', 'tasks are')} dead again${gone}${kept}.${rest}`;
 };
 
 const describeState = (operation: DescribedOperation): string => {
@@ -249,7 +252,6 @@ const describeState = (operation: DescribedOperation): string => {
 /** An ended restart whose own counts are out of date. */
 const describeSince = (operation: Operation, { waiting, dead, unchecked }: CurrentCounts): string => {
   const results = describeResults(operation);
-  if (operation.undo !== null) return `The restart was undone. Now ${results}.`;
   if (operation.state === 'cancelled') return `The restart was cancelled. Now ${results}.`;
   return `${waiting + dead + unchecked === 0 ? 'All have finished' : 'So far'}: ${results}.`;
 };
@@ -257,7 +259,7 @@ const describeSince = (operation: Operation, { waiting, dead, unchecked }: Curre
 /** Describes the progress and the results of an operation. A restart ends with what is true now. */
 export const describeOperation = (operation: DescribedOperation): string => {
   const { current, total } = operation;
-  if (current === undefined || total === 0 || !isFinished(operation) || undoCountsOf(operation).isRunning)
+  if (current === undefined || total === 0 || !isFinished(operation) || operation.undo !== null)
     return describeState(operation);
   return changedCounts(operation) === null ? describeState(operation) : describeSince(operation, current);
 };

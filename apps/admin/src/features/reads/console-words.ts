@@ -1,5 +1,5 @@
 /** Spool's messages are written for programmers, and name the members of a request. This rewords them for the console. */
-import { formatExactDuration } from '../../ui/format.js';
+import { formatExactDuration, passedTimeText } from '../../ui/format.js';
 
 /** What the console calls a member, where its name in plain words would not do. */
 const nouns: Readonly<Record<string, string>> = {
@@ -51,7 +51,15 @@ const rewordings: readonly (readonly [RegExp | string, string])[] = [
   [' If yours is longer, send a hash of it.', ''],
   ['This must have at least 1 item.', 'Give at least one.'],
   [/ To create it, use PUT \S+/, ''],
-  ['The If-Match condition failed:', 'Someone else has changed this meanwhile:'],
+  [
+    /^The If-Match condition failed: the (\w+) does not exist\./,
+    'The $1 has been deleted, so nothing was saved.',
+  ],
+  [
+    /^The If-Match condition failed:.*/,
+    'This was changed by someone else. Close this form and open it again to see the change.',
+  ],
+  [/^This time is in the past\b.*/, passedTimeText],
   ['with "overlapMs" 0', 'choose “not at all” for the old secret'],
   [/^Forwarding needs "queue":/, 'Choose'],
   [/^"(?:to|endAt)" must be later than "(?:from|startAt)"/, '“To” must be later than “From”'],

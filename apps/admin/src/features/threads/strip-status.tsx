@@ -70,7 +70,7 @@ const describeStuck = (
     'long-run': <>The run on {worker} takes unusually long.</>,
     paused: <>Queue {queueName} is paused.</>,
     'open-breaker': <>The breaker of {queueName} is open.</>,
-    'no-workers': <>Queue {queueName} has no worker.</>,
+    'no-workers': <>No worker asks for tasks of {queueName}.</>,
     'no-worker-for-type': (
       <>
         No worker of {queueName} takes {typeName}.

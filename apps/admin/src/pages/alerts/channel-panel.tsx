@@ -10,6 +10,7 @@ import {
 import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { useChannelSecret, usePutChannel } from '../../api/alerts.js';
+import { useMissingAdministration } from '../../api/session.js';
 import { PanelForm } from '../../features/changes/form-panel.js';
 import { useSchemaForm } from '../../features/changes/schema-form.js';
 import { PreviousSecret, RotateSecret } from '../../features/changes/signing-secret.js';
@@ -134,6 +135,7 @@ export const ChannelPanel = ({ channel, channels, onClose }: ChannelPanelProps) 
     <SidePanel label={title} title={title} onClose={onClose}>
       <PanelForm
         submitLabel="Save channel"
+        missingPermission={useMissingAdministration()}
         isBusy={isPending}
         refusals={refusals}
         error={error}
@@ -179,7 +181,7 @@ export const ChannelPanel = ({ channel, channels, onClose }: ChannelPanelProps) 
           </>
         )}
         <NativeSelect label="Send alerts for" data={severities} {...field('minSeverity')} />
-        <QueuesField field={field('queues')} />
+        <QueuesField field={field('queues')} text={useWatch({ control: form.control, name: 'queues' })} />
         {channel?.type === 'webhook' && <SigningSecret name={channel.name} />}
       </PanelForm>
     </SidePanel>

@@ -1,10 +1,13 @@
 import { NativeSelect, TextInput } from '@mantine/core';
 import { healthProblemKind, newAlertSilence } from '@spool/contracts';
+import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { useCreateSilence } from '../../api/alerts.js';
+import { useMissingAdministration } from '../../api/session.js';
 import { PanelForm } from '../../features/changes/form-panel.js';
 import { useSchemaForm } from '../../features/changes/schema-form.js';
 import { showSuccess } from '../../features/changes/toasts.js';
+import { UnmatchedQueues } from '../../features/queues/queues-field.js';
 import { durationChoices, hourMs } from '../../ui/format.js';
 import { afterSave } from '../../ui/forms/unsaved-edits.js';
 import { SidePanel } from '../../ui/page/page.js';
@@ -26,7 +29,7 @@ interface SilencePanelProps {
 }
 
 export const SilencePanel = ({ queue, kind = '', onClose }: SilencePanelProps) => {
-  const { field, submit, refusals } = useSchemaForm(silenceForm, {
+  const { form, field, submit, refusals } = useSchemaForm(silenceForm, {
     queue,
     kind,
     durationMs: String(hourMs),
@@ -37,6 +40,7 @@ export const SilencePanel = ({ queue, kind = '', onClose }: SilencePanelProps) =
     <SidePanel label="Silence alerts" title="Silence alerts" onClose={onClose}>
       <PanelForm
         submitLabel="Silence"
+        missingPermission={useMissingAdministration()}
         isBusy={isPending}
         refusals={refusals}
         error={error}
@@ -54,6 +58,7 @@ export const SilencePanel = ({ queue, kind = '', onClose }: SilencePanelProps) =
           autoComplete="off"
           {...field('queue')}
         />
+        <UnmatchedQueues text={useWatch({ control: form.control, name: 'queue' })} />
         <NativeSelect
           label="Kind of problem"
           data={[{ value: '', label: 'every kind' }, ...healthProblemKind.options]}

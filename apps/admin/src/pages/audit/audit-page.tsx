@@ -1,11 +1,11 @@
-import { auditAction, type AuditEntry, counted } from '@spool/contracts';
+import { auditedTaskOf, auditAction, type AuditEntry, counted } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { readAuditPage, useAudit, type AuditFilter } from '../../api/access.js';
 import { errorOf } from '../../api/client.js';
 import type { LiveList } from '../../api/live/live-list.js';
 import { ActivityViews } from '../../features/activity/activity-views.js';
-import { Actor, auditColumns, Target } from '../../features/activity/audit-columns.js';
+import { OperationTarget, Actor, auditColumns, Target } from '../../features/activity/audit-columns.js';
 import {
   diffStates,
   formatCsv,
@@ -23,21 +23,36 @@ import { ActionButton } from '../../ui/buttons/buttons.js';
 import { ChoiceFilter, SpanFilter, TextFilter, TimeFilter } from '../../ui/forms/filters.js';
 import { Facts, Page, PageActions, Section, SidePanel } from '../../ui/page/page.js';
 import type { Column } from '../../ui/tables/columns.js';
-import { DataTable } from '../../ui/tables/data-table.js';
-import { Dash, IsolatedText, UntrustedText } from '../../ui/text/text.js';
+import { Dash, IsolatedText } from '../../ui/text/text.js';
 import { AbsoluteTime, MinuteTime } from '../../ui/time/time.js';
+import './audit-page.css';
 
-const Value = ({ text }: { readonly text: string | null }) =>
-  text === null ? <Dash /> : <IsolatedText className="untrusted" text={text} />;
-
-const changeColumns: readonly Column<Change>[] = [
-  { name: 'Field', cell: ({ path }) => <UntrustedText text={path} /> },
-  { name: 'Before', cell: ({ before }) => <Value text={before} /> },
-  { name: 'After', cell: ({ after }) => <Value text={after} /> },
-];
+/** The rows of a `DataTable` have one line, which would cut the values. */
+const ChangeTable = ({ changes }: { readonly changes: readonly Change[] }) => (
+  <table className="audit-changes" aria-label="Changes">
+    <thead>
+      <tr>
+        <th>Field</th>
+        <th>Before</th>
+        <th>After</th>
+      </tr>
+    </thead>
+    <tbody>
+      {changes.map(({ path, before, after }) => (
+        <tr key={path}>
+          {[path, before, after].map((text, column) => (
+            <td key={column}>
+              {text === null ? <Dash /> : <IsolatedText className="untrusted" text={text} />}
+            </td>
+          ))}
+        </tr>
+      ))}
+    </tbody>
+  </table>
+);
 
 const EntryDetails = ({ entry }: { readonly entry: AuditEntry }) => {
-  const { at, actor, queue, reason, address, requestId } = entry;
+  const { at, actor, target, queue, reason, address, requestId } = entry;
   const changes = diffStates(entry.before, entry.after, entry.action);
   return (
     <>
@@ -46,6 +61,9 @@ const EntryDetails = ({ entry }: { readonly entry: AuditEntry }) => {
           Time: <AbsoluteTime at={at} />,
           Actor: <Actor actor={actor} />,
           Target: <Target entry={entry} />,
+          Operation: target.id !== null && auditedTaskOf(entry) !== null && (
+            <OperationTarget id={target.id} />
+          ),
           Queue: queue !== null && <QueueLink queue={queue} />,
           Reason: reason !== null && <IsolatedText text={reason} />,
           Address: address !== null && <span className="untrusted">{address}</span>,
@@ -56,7 +74,7 @@ const EntryDetails = ({ entry }: { readonly entry: AuditEntry }) => {
         {changes.length === 0 ? (
           <p className="section-text">The entry records no changes.</p>
         ) : (
-          <DataTable label="Changes" columns={changeColumns} rows={changes} rowKey={({ path }) => path} />
+          <ChangeTable changes={changes} />
         )}
       </Section>
     </>

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { counted, formatCount, type PreviewedThread } from '@spool/contracts';
-import { TaskLink, threadColumn } from '../../features/addresses/links.js';
+import { TaskLink, scopedThreadColumn } from '../../features/addresses/links.js';
 import { Section } from '../../ui/page/page.js';
 import type { Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
@@ -27,7 +27,7 @@ const RestartOrder = ({ thread: { tasks, count } }: { readonly thread: Previewed
 );
 
 const threadColumns: readonly Column<PreviewedThread>[] = [
-  threadColumn({ hasOwnLineOnPhone: true }),
+  scopedThreadColumn({ hasOwnLineOnPhone: true }),
   {
     name: 'Restarted tasks',
     wishedWidth: 600,

@@ -24,10 +24,11 @@ import { showFailure } from '../../features/changes/toasts.js';
 import { SideEffectsNotice } from '../../features/operations/side-effects.js';
 import { QueuePicker } from '../../features/queues/queue-picker.js';
 import { priorityChoices } from '../../features/task-actions/task-actions.js';
+import { parseWholeNumber, passedTimeText } from '../../ui/format.js';
 import { incompleteTimeText, TimeField } from '../../ui/forms/time-field.js';
 import { FormFields } from '../../ui/buttons/buttons.js';
 import { guardPageForm, releaseEdits } from '../../ui/forms/unsaved-edits.js';
-import { timeOfField, useZone, zoneName } from '../../ui/time/time.js';
+import { hasPassed, timeOfField, useZone, zoneName } from '../../ui/time/time.js';
 import { ExcessNotice, StartButton } from './bulk-action-start.js';
 import { describeCanary, hasCanaryPerError } from './canary-plan.js';
 
@@ -35,6 +36,7 @@ export const optionalInteger = (max: number) =>
   z
     .string()
     .trim()
+    .transform((text) => String(parseWholeNumber(text) ?? text))
     .refine(
       (text) => text === '' || (/^[0-9]{1,9}$/.test(text) && Number(text) >= 1 && Number(text) <= max),
       `A whole number from 1 to ${formatCount(max)}, or empty.`,
@@ -55,7 +57,10 @@ type FormValues = z.output<typeof formSchema>;
 const schemaOf = ({ action }: NewOperation): typeof formSchema => {
   const { reason, value } = formSchema.shape;
   if (action === 'hold')
-    return formSchema.extend({ reason: reason.min(1, 'Enter a reason. It is shown on each held thread.') });
+    return formSchema.extend({
+      value: value.refine((text) => !hasPassed(text), passedTimeText),
+      reason: reason.min(1, 'Enter a reason. It is shown on each held thread.'),
+    });
   return actionTraits[action].parameter === undefined
     ? formSchema
     : formSchema.extend({ value: value.refine((text) => text !== '', 'Choose the new value.') });

@@ -5,6 +5,7 @@
  * field means no canary.
  */
 import { counted, formatCount, limits, type OperationPreview } from '@spool/contracts';
+import { parseWholeNumber } from '../../ui/format.js';
 
 type Previewed = Pick<OperationPreview, 'eligible' | 'queues' | 'groups' | 'groupCount'>;
 
@@ -23,8 +24,8 @@ const maxTriedOf = (preview: Previewed, size: number): number => {
 
 /** The options are folded, so the text beside the button says what the canary does. */
 export const describeCanary = (canary: string, preview: Previewed): string => {
-  const size = Number(canary);
-  if (!(size > 0)) return 'Spool uses no canary.';
+  const size = parseWholeNumber(canary) ?? 0;
+  if (size <= 0) return 'Spool uses no canary.';
   const tries = `Spool first tries ${counted(size, 'task')}`;
   if (!hasCanaryPerError(preview))
     return `${tries} in all, because over ${formatCount(limits.operationGroups)} errors are too many for a canary each.`;

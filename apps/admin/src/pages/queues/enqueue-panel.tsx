@@ -3,7 +3,6 @@ import { JsonText } from '@spool/client';
 import {
   dedupKey,
   defaultPriority,
-  formatCount,
   limitKey,
   limits,
   priorityText,
@@ -14,6 +13,7 @@ import {
   threadId,
 } from '@spool/contracts';
 import { z } from 'zod';
+import { useMissingPermission } from '../../api/session.js';
 import { useEnqueue, useTask } from '../../api/tasks.js';
 import { TaskLink } from '../../features/addresses/links.js';
 import { PanelForm } from '../../features/changes/form-panel.js';
@@ -23,7 +23,7 @@ import { QueryResult } from '../../features/reads/query-result.js';
 import { priorityChoices } from '../../features/task-actions/task-actions.js';
 import { findPayloadIssue } from '../../features/tasks/payload-issue.js';
 import { formatExactDuration } from '../../ui/format.js';
-import { optionalDuration, timeText } from '../../ui/forms/field-values.js';
+import { optionalDuration, timeText, wholeNumber } from '../../ui/forms/field-values.js';
 import { afterSave } from '../../ui/forms/unsaved-edits.js';
 import { SidePanel } from '../../ui/page/page.js';
 import { timeOfField, useZone, zoneName } from '../../ui/time/time.js';
@@ -42,11 +42,7 @@ const optional = <Output,>(schema: z.ZodType<Output, string>) =>
 
 const optionalTime = optional(timeText.transform(timeOfField));
 
-const attempts = z
-  .string()
-  .regex(/^[0-9]{1,4}$/, `A whole number from 1 to ${formatCount(limits.attempts)}.`)
-  .transform(Number)
-  .pipe(z.int().min(1).max(limits.attempts));
+const attempts = wholeNumber.pipe(z.int().min(1).max(limits.attempts));
 
 /** The issue of any tag is that of the whole field. */
 const tagLines = z.string().transform((text, context) => {
@@ -181,6 +177,7 @@ const EnqueueForm = ({ queue, copied, onClose }: EnqueueFormProps) => {
   return (
     <PanelForm
       submitLabel="Enqueue"
+      missingPermission={useMissingPermission('enqueue')}
       isBusy={enqueue.isPending}
       refusals={refusals}
       error={enqueue.error}

@@ -2,7 +2,7 @@ import { issueMessage, queuePush, queuePushRequest, type QueuePush } from '@spoo
 import { z } from 'zod';
 import type { Issue } from '../../features/reads/console-words.js';
 import { formatExactDuration } from '../../ui/format.js';
-import { duration, number } from '../../ui/forms/field-values.js';
+import { duration, wholeNumber } from '../../ui/forms/field-values.js';
 
 /** One `Name: value` per line. No message repeats a value, which can be a secret. */
 const headerLines = z.string().transform((text, context) => {
@@ -29,7 +29,7 @@ export const pushForm = z
     secret: z.string().transform((text) => text.trim() || undefined),
     timeoutMs: duration,
     graceMs: duration,
-    concurrency: number,
+    concurrency: wholeNumber,
     headers: headerLines,
   })
   .transform((given): unknown => given)

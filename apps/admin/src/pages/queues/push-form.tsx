@@ -3,6 +3,7 @@ import { hiddenValue } from '@spool/contracts';
 import { useState } from 'react';
 import { useWatch, type UseFormRegisterReturn } from 'react-hook-form';
 import { useConfigurePush } from '../../api/push.js';
+import { useMissingAdministration } from '../../api/session.js';
 import { PanelForm } from '../../features/changes/form-panel.js';
 import { issuesOfProblem, useSchemaForm } from '../../features/changes/schema-form.js';
 import { showSuccess } from '../../features/changes/toasts.js';
@@ -10,7 +11,7 @@ import { CopyText } from '../../ui/buttons/buttons.js';
 import { afterSave } from '../../ui/forms/unsaved-edits.js';
 import { SidePanel } from '../../ui/page/page.js';
 import { atPushField, newPushForm, newSigningSecret, pushForm, pushValuesOf } from './push-form-values.js';
-import { describeRefusal, type QueuePanelProps } from './queue-form.js';
+import type { QueuePanelProps } from './queue-form.js';
 
 const issuesOf = (error: Error) => issuesOfProblem(error).map(atPushField);
 
@@ -61,7 +62,7 @@ export const PushPanel = ({ queue, onClose }: QueuePanelProps) => {
         isBusy={configure.isPending}
         refusals={refusals}
         error={configure.error}
-        describe={describeRefusal}
+        missingPermission={useMissingAdministration()}
         onSubmit={save}
         onClose={onClose}
       >

@@ -48,7 +48,7 @@ export const Configuration = ({ queue }: QueueProps) => (
   <Section title="Configuration">
     <Facts
       facts={{
-        Attempts: queue.maxAttempts,
+        'Attempts of new tasks': queue.maxAttempts,
         Backoff: describeBackoff(queue.backoff),
         'Keepalive timeout': formatExactDuration(queue.keepaliveTimeoutMs),
         'Maximum run time': queue.maxRunMs === 0 ? 'no limit' : formatExactDuration(queue.maxRunMs),

@@ -286,7 +286,11 @@ export const ConfigurationFields = () => (
   <>
     <Textarea label="Description" autosize minRows={1} {...useField('description')} />
     <Fields>
-      <TextField name="maxAttempts" label="Attempts" description="Before a task is dead" />
+      <TextField
+        name="maxAttempts"
+        label="Attempts"
+        description="Before a task is dead. Applies only to new tasks."
+      />
       <TextField name="maxRunMs" label="Maximum run time" description="0 s for no limit" />
       <TextField
         name="keepaliveTimeoutMs"

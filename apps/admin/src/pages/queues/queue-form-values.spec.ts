@@ -40,8 +40,8 @@ describe('the form of a queue’s configuration', () => {
 
   it('reports invalid durations and numbers', () => {
     expect(issuesOf({ keepaliveTimeoutMs: 'soon', maxAttempts: 'many' })).toEqual([
-      'maxAttempts: This must be a number.',
-      'keepaliveTimeoutMs: Write a number and ms, s, min, h or d: 30 s.',
+      'maxAttempts: Write a whole number, such as 1000 or 1,000.',
+      'keepaliveTimeoutMs: Write a number and ms, s, min, h or d: 30 s, 1.5 h or 1,000 ms.',
     ]);
   });
 });

@@ -7,15 +7,21 @@ import {
 import { z } from 'zod';
 import { limit, limitValuesOf } from '../../features/queues/limit-values.js';
 import { formatExactDuration } from '../../ui/format.js';
-import { duration, number, optionalDuration, optionalNumber } from '../../ui/forms/field-values.js';
+import {
+  decimal,
+  duration,
+  optionalDuration,
+  optionalNumber,
+  wholeNumber,
+} from '../../ui/forms/field-values.js';
 
 const choice = z.string();
 
 const flag = choice.transform((text) => text === 'true');
 
 const breakerSettings = z.object({
-  minAttempts: number,
-  failureRatio: number,
+  minAttempts: wholeNumber,
+  failureRatio: decimal,
   windowMs: duration,
   probeEveryMs: duration,
   rampMs: duration,
@@ -44,8 +50,14 @@ const breakerValuesOf = (settings: QueueBreaker): BreakerValues => ({
 /** A queue's configuration as texts of a form. They are parsed and then validated by the schema of the contract. */
 export const configurationForm = z
   .object({
-    maxAttempts: number,
-    backoff: z.object({ type: choice, initialMs: duration, factor: number, maxMs: duration, jitter: number }),
+    maxAttempts: wholeNumber,
+    backoff: z.object({
+      type: choice,
+      initialMs: duration,
+      factor: decimal,
+      maxMs: duration,
+      jitter: decimal,
+    }),
     keepaliveTimeoutMs: duration,
     maxRunMs: duration,
     deadLetter: z
@@ -64,7 +76,7 @@ export const configurationForm = z
     retryOrder: choice,
     onDeath: choice,
     inheritPriority: flag,
-    lookahead: number,
+    lookahead: wholeNumber,
     breaker,
     limits: limit.extend({
       maxLive: optionalNumber,

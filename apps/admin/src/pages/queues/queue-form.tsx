@@ -5,10 +5,10 @@ import { useEffect, useState } from 'react';
 import { FormProvider, useFormContext, useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { useConfigureQueue, useCreateQueue } from '../../api/queues.js';
+import { useMissingPermission } from '../../api/session.js';
 import { PanelForm } from '../../features/changes/form-panel.js';
 import { issuesOfProblem, useSchemaForm } from '../../features/changes/schema-form.js';
 import { showSuccess } from '../../features/changes/toasts.js';
-import { describeError } from '../../features/reads/query-result.js';
 import { Forecast } from '../../features/task-actions/forecast.js';
 import { afterSave } from '../../ui/forms/unsaved-edits.js';
 import { keepUnshown } from '../../ui/forms/unshown-settings.js';
@@ -20,11 +20,6 @@ import {
   formValuesOf,
   type ConfigurationValues,
 } from './queue-form-values.js';
-
-export const describeRefusal = (error: Error): string =>
-  error instanceof SpoolProblem && error.code === 'precondition_failed'
-    ? 'The queue was changed by someone else. Close this form and open it again to see the change.'
-    : describeError(error);
 
 /** The tasks that the queue would hand out under the limits of the form, once they are changed and valid. */
 const LimitsForecast = ({ queue }: { readonly queue: string }) => {
@@ -59,7 +54,7 @@ export const ConfigurePanel = ({ queue, onClose }: QueuePanelProps) => {
         isBusy={configure.isPending}
         refusals={refusals}
         error={configure.error}
-        describe={describeRefusal}
+        missingPermission={useMissingPermission('admin')}
         onSubmit={save}
         onClose={onClose}
       >
@@ -105,6 +100,7 @@ export const CreatePanel = ({ onClose, onCreated }: CreatePanelProps) => {
     <SidePanel label="Create a queue" title="Create a queue" onClose={onClose}>
       <PanelForm
         submitLabel="Create queue"
+        missingPermission={useMissingPermission('admin')}
         isBusy={create.isPending}
         refusals={refusals}
         error={create.error}

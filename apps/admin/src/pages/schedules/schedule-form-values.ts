@@ -11,7 +11,7 @@ import { z } from 'zod';
 import type { ScheduleDraft } from '../../api/schedules.js';
 import { findPayloadIssue } from '../../features/tasks/payload-issue.js';
 import { formatExactDuration, fromDateField, isoTime, type TimeZone, toDateField } from '../../ui/format.js';
-import { duration, number, optionalDuration, timeText } from '../../ui/forms/field-values.js';
+import { duration, optionalDuration, timeText, wholeNumber } from '../../ui/forms/field-values.js';
 import { keepUnshown } from '../../ui/forms/unshown-settings.js';
 
 const orNone = z.string().transform((text) => (text === '' ? undefined : text));
@@ -90,10 +90,10 @@ export const scheduleForm = (stored: Schedule | undefined, zone: TimeZone) =>
         payload: json,
         type: orNone,
         threadId: orNone,
-        priority: number,
+        priority: wholeNumber,
         limitKey: orNone,
         tags: z.string().transform((text) => text.split('\n').filter((line) => line !== '')),
-        maxAttempts: orNone.pipe(number.optional()),
+        maxAttempts: orNone.pipe(wholeNumber.optional()),
         ttlMs: optionalDuration,
       }),
       ...windowForm(stored, zone).shape,

@@ -5,10 +5,10 @@ import { memo, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { FormProvider } from 'react-hook-form';
 import { useQueueNames } from '../../api/queue-names.js';
 import { useSaveSchedule } from '../../api/schedules.js';
+import { useMissingPermission } from '../../api/session.js';
 import { PanelForm } from '../../features/changes/form-panel.js';
 import { issuesOfProblem, useSchemaForm } from '../../features/changes/schema-form.js';
 import { showSuccess } from '../../features/changes/toasts.js';
-import { describeError } from '../../features/reads/query-result.js';
 import { priorityChoices } from '../../features/task-actions/task-actions.js';
 import { afterSave } from '../../ui/forms/unsaved-edits.js';
 import { SidePanel } from '../../ui/page/page.js';
@@ -149,11 +149,6 @@ const CommonFields = ({
   );
 };
 
-const describeRefusal = (error: Error): string =>
-  isCode(error, 'precondition_failed')
-    ? 'The schedule was changed by someone else. Close this form and open it again to see the change.'
-    : describeError(error);
-
 interface SchedulePanelProps {
   /** The schedule to edit; none for a new one. */
   readonly schedule?: Schedule;
@@ -183,7 +178,7 @@ export const SchedulePanel = ({ schedule, onSaved, onClose }: SchedulePanelProps
         isBusy={saving.isPending}
         refusals={refusals}
         error={saving.error}
-        describe={describeRefusal}
+        missingPermission={useMissingPermission('admin')}
         onSubmit={save}
         onClose={onClose}
       >

@@ -83,7 +83,7 @@ const rangeForm = z.object({ from: rangeTime, to: rangeTime });
 
 const describeBackfill = (name: string, enqueued: number, planned: readonly ScheduleRun[]): string => {
   if (enqueued > 0) return `Backfilled ${counted(enqueued, 'run')} of ${name}`;
-  // The missing runs were made by a colleague, or by a first try whose answer was lost.
+  // A colleague has made the missing runs since the preview.
   if (planned.some(({ taskId }) => taskId === null)) return `Each time of ${name} in this period has a task`;
   return `Nothing was backfilled: ${planned.length === 0 ? `${name} has no time in this period` : 'each time already has a task'}`;
 };

@@ -3,7 +3,7 @@ import { newApiKey, permission, type ApiKey, type CreatedApiKey, type Permission
 import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
-import { useApiKeys, useCreateKey, useRevokeKey, useRotateKey } from '../../api/access.js';
+import { useKeyName, useApiKeys, useCreateKey, useRevokeKey, useRotateKey } from '../../api/access.js';
 import { useMissingAdministration } from '../../api/session.js';
 import { CreateSecretPanel, SecretDialog } from '../../features/changes/form-panel.js';
 import { useSchemaForm } from '../../features/changes/schema-form.js';
@@ -75,13 +75,16 @@ const SharedThreadsNote = ({ queues }: { readonly queues: string }) =>
 
 const CreateKeyPanel = ({ onClose }: { readonly onClose: () => void }) => {
   const [created, setCreated] = useState<CreatedApiKey | null>(null);
-  const { reload } = useApiKeys();
+  const { rows, reload } = useApiKeys();
   const { form, field, submit, refusals } = useSchemaForm(keyForm, defaultValues);
+  const [name, queues] = useWatch({ control: form.control, name: ['name', 'queues'] });
+  const isTaken = rows.some((key) => key.name === name.trim());
   const create = useCreateKey();
   return (
     <CreateSecretPanel
       title="Create an API key"
       submitLabel="Create key"
+      missingPermission={useMissingAdministration()}
       isBusy={create.isPending}
       refusals={refusals}
       error={create.error}
@@ -92,7 +95,11 @@ const CreateKeyPanel = ({ onClose }: { readonly onClose: () => void }) => {
     >
       <TextInput
         label="Name"
-        description="The service that uses the key"
+        description={
+          isTaken
+            ? 'Another key has this name. Only their ids will tell the two apart.'
+            : 'The service that uses the key'
+        }
         autoComplete="off"
         {...field('name')}
       />
@@ -104,8 +111,8 @@ const CreateKeyPanel = ({ onClose }: { readonly onClose: () => void }) => {
           ))}
         </Input.Wrapper>
       </fieldset>
-      <QueuesField field={field('queues')} />
-      <SharedThreadsNote queues={useWatch({ control: form.control, name: 'queues' })} />
+      <QueuesField field={field('queues')} text={queues} />
+      <SharedThreadsNote queues={queues} />
       <TextInput
         label="Expires"
         description={`${zoneName(useZone())}; empty for never`}
@@ -116,7 +123,9 @@ const CreateKeyPanel = ({ onClose }: { readonly onClose: () => void }) => {
   );
 };
 
-const RevokeAction = ({ apiKey: { id, name } }: { readonly apiKey: ApiKey }) => {
+const RevokeAction = ({ apiKey }: { readonly apiKey: ApiKey }) => {
+  const { id } = apiKey;
+  const name = useKeyName(id, apiKey.name);
   const { run, isPending } = useRevokeKey(id);
   return (
     <ConfirmedAction
@@ -162,7 +171,8 @@ const KeyName = ({ apiKey }: { readonly apiKey: ApiKey }) => (
 
 /** Replaces the secret of a key. The old secret stays valid for the selected time. */
 const RotateAction = ({ apiKey }: { readonly apiKey: ApiKey }) => {
-  const { id, name } = apiKey;
+  const { id } = apiKey;
+  const name = useKeyName(id, apiKey.name);
   const [overlap, setOverlap] = useState(String(dayMs));
   const [rotated, setRotated] = useState<CreatedApiKey | null>(null);
   const { run, isPending } = useRotateKey(id);

@@ -10,6 +10,7 @@ import {
 } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
+import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import {
   useChangeOperator,
@@ -228,7 +229,7 @@ const OperatorFacts = ({ operator }: OperatorProps) => (
 
 const RightsForm = ({ operator, onClose }: OperatorProps & { readonly onClose: () => void }) => {
   const isLocal = operator.source === 'local';
-  const { field, submit, refusals } = useSchemaForm(rightsForm, {
+  const { form, field, submit, refusals } = useSchemaForm(rightsForm, {
     role: operator.role,
     queues: operator.queues.join(', '),
   });
@@ -243,6 +244,7 @@ const RightsForm = ({ operator, onClose }: OperatorProps & { readonly onClose: (
     <PanelForm
       label="Rights"
       submitLabel="Save"
+      missingPermission={useMissingAdministration()}
       isBusy={isPending}
       refusals={refusals}
       error={error}
@@ -250,7 +252,7 @@ const RightsForm = ({ operator, onClose }: OperatorProps & { readonly onClose: (
       onClose={onClose}
     >
       <RoleField field={field('role')} isManaged={!isLocal} />
-      <QueuesField field={field('queues')} />
+      <QueuesField field={field('queues')} text={useWatch({ control: form.control, name: 'queues' })} />
       {!isLocal && (
         <p className="dialog-text">
           If the groups of this operator name queues, the next sign-in applies those queues again.
@@ -307,7 +309,7 @@ const defaultValues: z.input<typeof operatorForm> = { username: '', role: 'viewe
 const CreateOperatorPanel = ({ onClose }: { readonly onClose: () => void }) => {
   const [created, setCreated] = useState<CreatedOperator | null>(null);
   const { reload } = useOperators();
-  const { field, submit, refusals } = useSchemaForm(operatorForm, defaultValues);
+  const { form, field, submit, refusals } = useSchemaForm(operatorForm, defaultValues);
   const create = useCreateOperator();
   const password =
     created?.password === undefined
@@ -317,6 +319,7 @@ const CreateOperatorPanel = ({ onClose }: { readonly onClose: () => void }) => {
     <CreateSecretPanel
       title="Create an operator"
       submitLabel="Create operator"
+      missingPermission={useMissingAdministration()}
       isBusy={create.isPending}
       refusals={refusals}
       error={create.error}
@@ -327,7 +330,7 @@ const CreateOperatorPanel = ({ onClose }: { readonly onClose: () => void }) => {
     >
       <TextInput label="Name" description="Used to sign in" autoComplete="off" {...field('username')} />
       <RoleField field={field('role')} />
-      <QueuesField field={field('queues')} />
+      <QueuesField field={field('queues')} text={useWatch({ control: form.control, name: 'queues' })} />
       <p className="dialog-text">A random password is created and shown once; the operator can change it.</p>
     </CreateSecretPanel>
   );

@@ -10,9 +10,10 @@ import { RestartWithPayloadAction } from '../../features/task-actions/edit-and-r
 import { Forecast } from '../../features/task-actions/forecast.js';
 import { holdingTaskOf, StuckHeadline } from '../../features/threads/strip-status.js';
 import { DialogAction, DialogForm } from '../../ui/buttons/buttons.js';
+import { passedTimeText } from '../../ui/format.js';
 import { TimeField, type TypedTime } from '../../ui/forms/time-field.js';
 import { IsolatedText } from '../../ui/text/text.js';
-import { RelativeTime, timeOfField, useZone, zoneName } from '../../ui/time/time.js';
+import { hasPassed, RelativeTime, timeOfField, useZone, zoneName } from '../../ui/time/time.js';
 
 interface ThreadProps {
   readonly thread: ThreadKey;
@@ -55,7 +56,7 @@ const HoldForm = ({ thread, onClose }: ThreadProps & { readonly onClose: () => v
     <DialogForm
       submitLabel="Hold thread"
       isBusy={hold.isPending}
-      isDisabled={until === null || (other !== null && !replaces)}
+      isDisabled={until === null || hasPassed(until) || (other !== null && !replaces)}
       onSubmit={submit}
     >
       <p className="dialog-text">
@@ -77,6 +78,7 @@ const HoldForm = ({ thread, onClose }: ThreadProps & { readonly onClose: () => v
         step={60}
         mt="xs"
         value={until}
+        error={hasPassed(until) && passedTimeText}
         onChange={setUntil}
       />
       {other !== null && (

@@ -8,7 +8,7 @@ import {
 } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import { useHeldThreads, useLargestThreads, useThreadStrips } from '../../api/threads.js';
-import { threadColumn } from '../../features/addresses/links.js';
+import { scopedThreadColumn } from '../../features/addresses/links.js';
 import type { ThreadsSearch } from '../../features/addresses/search.js';
 import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import { BulkMenu } from '../../features/operations/bulk-menu.js';
@@ -27,7 +27,7 @@ import '../../features/threads/thread.css';
 const route = getRouteApi('/console/threads');
 
 const columns: readonly Column<ThreadSummary>[] = [
-  threadColumn({ hasOwnLineOnPhone: true }),
+  scopedThreadColumn({ hasOwnLineOnPhone: true }),
   countColumn('Tasks', ({ size }) => size, { meaning: 'The tasks of the thread that wait or run.' }),
   timeColumn('Began', ({ since }) => since),
 ];
@@ -44,7 +44,7 @@ const HoldReason = ({ hold: { reason, deadTaskId, rootCause, headline } }: { rea
 };
 
 const holdColumns: readonly Column<HeldThread>[] = [
-  threadColumn(),
+  scopedThreadColumn(),
   errorColumnOf((hold) => <HoldReason hold={hold} />, { name: 'Reason' }),
   countColumn('Tasks', ({ size }) => size, { width: 56 }),
   ageColumn('Hold began', ({ heldAt }) => heldAt),
@@ -113,18 +113,28 @@ const emptyTexts = {
 interface StripsProps {
   readonly query: ReturnType<typeof useThreadStrips>;
   readonly emptyText: string;
+  readonly view: View;
 }
 
-const Strips = ({ query, emptyText }: StripsProps) => {
+const Strips = ({ query, emptyText, view }: StripsProps) => {
   const { data, error, hasNextPage } = query;
   const retry = () => void query.refetch();
   if (data === undefined)
     return error === null ? <FactSkeletons /> : <ErrorNotice error={error} onRetry={retry} />;
+  const isSample = (['stuck', 'running'] as const).some(
+    (part) => (view === 'active' || view === part) && data[part]?.isAtLeast === true,
+  );
   return (
     <>
       {error !== null && <StaleNotice error={error} onRetry={retry} since={query.dataUpdatedAt} />}
       <div className="thread-list">
         <StripList pages={data.pages} emptyText={hasNextPage ? 'No match so far.' : emptyText} />
+        {!hasNextPage && isSample && (
+          <p className="faint section-text">
+            The list ends here, but Spool has looked only at a sample of the threads. To find the others,
+            choose a queue, enter the beginning of an id, or open All.
+          </p>
+        )}
         {hasNextPage && (
           <Button
             variant="default"
@@ -211,6 +221,7 @@ export const ThreadsPage = () => {
         <Strips
           key={JSON.stringify(filter)}
           query={strips}
+          view={view}
           emptyText={
             isFiltered ? `No thread matches${view === 'all' ? '' : ' here. Try All'}.` : emptyTexts[view]
           }

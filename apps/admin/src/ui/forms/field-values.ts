@@ -1,25 +1,20 @@
 import { z } from 'zod';
-import { parseDuration } from '../format.js';
+import { parseDuration, parseWholeNumber } from '../format.js';
 
-export const duration = z.string().transform((text, context) => {
-  const durationMs = parseDuration(text);
-  if (durationMs !== null) return durationMs;
-  context.issues.push({
-    code: 'custom',
-    input: text,
-    message: 'Write a number and ms, s, min, h or d: 30 s.',
-  });
-  // oxlint-disable-next-line typescript/no-unsafe-never -- zod discards this value after an issue
-  return z.NEVER;
-});
+const parsedBy = (parse: (text: string) => number | null, message: string) =>
+  z.string().transform(parse).pipe(z.number(message));
 
-export const number = z.string().transform((text, context) => {
-  const value = Number(text);
-  if (text.trim() !== '' && Number.isFinite(value)) return value;
-  context.issues.push({ code: 'custom', input: text, message: 'This must be a number.' });
-  // oxlint-disable-next-line typescript/no-unsafe-never -- zod discards this value after an issue
-  return z.NEVER;
-});
+export const duration = parsedBy(
+  parseDuration,
+  'Write a number and ms, s, min, h or d: 30 s, 1.5 h or 1,000 ms.',
+);
+
+export const wholeNumber = parsedBy(parseWholeNumber, 'Write a whole number, such as 1000 or 1,000.');
+
+export const decimal = parsedBy(
+  (text) => (text.trim() === '' ? null : Number(text)),
+  'Write a number, such as 0.5.',
+);
 
 /** The text of a date field. The browser takes a year of up to six digits. */
 export const timeText = z.string().refine((text) => /^(?:\d{4}-|$)/.test(text), 'A year has four digits.');
@@ -29,4 +24,4 @@ const optionalText = z.string().transform((text) => (text.trim() === '' ? undefi
 
 export const optionalDuration = optionalText.pipe(duration.optional());
 
-export const optionalNumber = optionalText.pipe(number.optional());
+export const optionalNumber = optionalText.pipe(wholeNumber.optional());

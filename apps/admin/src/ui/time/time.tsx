@@ -101,3 +101,7 @@ export const MinuteTime = ({ at }: { readonly at: string }) => {
   const text = formatTime(at, zoneName(useZone()));
   return <span title={text}>{text.slice(0, 'YYYY-MM-DD hh:mm'.length)}</span>;
 };
+
+/** Whether the text of a date field is a time that has passed. */
+export const hasPassed = (text: string | null): boolean =>
+  text !== null && text !== '' && Date.parse(timeOfField(text)) <= serverNowMs();

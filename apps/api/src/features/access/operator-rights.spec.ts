@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
+import { patternMatches } from '@spool/contracts';
 import { groupRoles } from '../../config/group-roles.js';
-import { patternMatches } from '../../shared/caller.js';
 import { rightsOf } from './operator-rights.js';
 
 const roles = groupRoles.parse(

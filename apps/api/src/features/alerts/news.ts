@@ -1,11 +1,11 @@
 /** Decides what to announce to a channel, by comparing the current alerts with those already announced. */
 import {
+  patternMatches,
   healthProblemKind,
   healthProblemSeverity,
   type HealthProblemSeverity,
   limits,
 } from '@spool/contracts';
-import { patternMatches } from '../../shared/caller.js';
 import { indexBy } from '../../shared/collections.js';
 import type { ChannelSettings } from '../../store/alerts/alert-channels.js';
 import type { SilenceRecord } from '../../store/alerts/alert-silences.js';

@@ -1,11 +1,10 @@
 /** The bulk action `erase`, which deletes tasks in any state, along with their restarted or forwarded copies (R32). */
-import { limits } from '@spool/contracts';
+import { patternMatches, limits } from '@spool/contracts';
 import { deleteLocked, lockDeletable } from '../../core/change/delete.js';
 import { changeHolds } from '../../core/change/thread-holds.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import { TransactionConflict } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { patternMatches } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
 import { deleteAwaitedOutcomes } from '../../store/tasks/awaited-outcomes.js';
 import { lockDead } from '../../store/dead-tasks/dead-tasks.js';

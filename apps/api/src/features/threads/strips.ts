@@ -105,20 +105,18 @@ const readObstacles = async (
   { facts: { queues }, nowMs }: StripRead,
 ): Promise<Map<string, Obstacle>> => {
   const factsOf = indexBy(queues, ({ id }) => id);
-  const unhandled = [...new Set(ready.map(({ queueId }) => queueId))].filter(
-    (id) => (factsOf.get(id)?.unhandledTasks ?? 0) > 0,
-  );
+  const waitsLong = ({ scheduledAtMs }: TaskRecord): boolean => nowMs - scheduledAtMs > noWorkersAfterMs;
+  // The explanation of a task reads the same, so that a thread's row and its page agree.
+  const queueIds = [...new Set(ready.filter(waitsLong).map(({ queueId }) => queueId))];
   const requested = new Map(
-    await Promise.all(unhandled.map(async (id) => [id, await readRequestedTypes(sql, id)] as const)),
+    await Promise.all(queueIds.map(async (id) => [id, await readRequestedTypes(sql, id)] as const)),
   );
-  const reasonOf = ({ queueId, phase, type, scheduledAtMs }: TaskRecord): Obstacle => {
-    const [queue, types] = [factsOf.get(queueId), requested.get(queueId)];
-    if (phase === 'paused') return 'paused';
-    if (queue === undefined) return undefined;
-    if (queue.openBreaker !== null) return 'open-breaker';
-    if (nowMs - scheduledAtMs <= noWorkersAfterMs) return undefined;
-    if (queue.workers + queue.tasks.in_progress === 0) return 'no-workers';
-    return typeof types === 'object' && !types.has(type) ? 'no-worker-for-type' : undefined;
+  const reasonOf = (task: TaskRecord): Obstacle => {
+    if (task.phase === 'paused') return 'paused';
+    if (factsOf.get(task.queueId)?.openBreaker) return 'open-breaker';
+    const types = waitsLong(task) ? requested.get(task.queueId) : undefined;
+    if (types === 'none') return 'no-workers';
+    return typeof types === 'object' && !types.has(task.type) ? 'no-worker-for-type' : undefined;
   };
   return new Map(ready.map((task) => [task.id, reasonOf(task)]));
 };

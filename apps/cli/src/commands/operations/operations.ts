@@ -60,7 +60,13 @@ const operationColumns: readonly Column<Operation>[] = [
   { title: 'STATE', value: ({ state, undo }) => (undo === null ? state : `${state}, undo ${undo}`) },
   { title: 'DONE', value: ({ done, total }) => `${done}/${total}`, align: 'right' },
   { title: 'FAILED', value: ({ failed }) => failed, align: 'right' },
-  { title: 'RESULT', value: (operation) => describeCurrent(operation) ?? describeFirstEnds(operation) },
+  {
+    title: 'RESULT',
+    value: (operation) =>
+      operation.undo === null
+        ? (describeCurrent(operation) ?? describeFirstEnds(operation))
+        : `${operation.undone} undone`,
+  },
   { title: 'QUEUES', value: ({ queues }) => truncate(queues.join(','), textColumns) },
   {
     title: 'FIRST ERROR',
