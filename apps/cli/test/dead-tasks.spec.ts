@@ -12,6 +12,7 @@ import {
 } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { eventually, until } from '@spool/test-bed/support/eventually.js';
+import { makeDead as makeDeadTasks } from '@spool/test-bed/support/operation-calls.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import {
@@ -333,5 +334,31 @@ describe('The command line: the DLQ and operations', () => {
       code: 0,
       stdout: 'There are none.\n',
     });
+  });
+});
+
+describe('The search of spool dead', () => {
+  it('finds a thread by its exact id, and deletes nothing by a text with two meanings', async () => {
+    const queue = await tasks.makeQueue();
+    const ids = ['customer:77', 'Müller GmbH', ' padded ', '"a\\b"', 'a*z', 'order:', 'type:mail'];
+    const decoys = ['customer:770', 'GmbH Müller', 'padded', 'abz'];
+    await makeDeadTasks(
+      tasks,
+      queue,
+      [...ids, ...decoys].map((threadId) => ({ threadId })),
+    );
+    for (const threadId of ids)
+      expect(
+        JSON.parse((await cli.run(['dead', 'list', '--search', threadId, '--json'])).stdout).items,
+      ).toMatchObject([{ threadId }]);
+    expect(await cli.run(['dead', 'delete', '--search', 'type:mail', '--yes'])).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('both a filter and the id of a thread'),
+    });
+    for (const search of ['a*z', 'customer:77'])
+      await cli.json('dead', 'delete', '--search', search, '--yes');
+    expect((await cli.json('dead', 'list', '--queue', queue)).items).toHaveLength(
+      ids.length + decoys.length - 2,
+    );
   });
 });

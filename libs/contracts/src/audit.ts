@@ -3,7 +3,7 @@ import { paragraphs } from './descriptions.js';
 import { isObject } from './json.js';
 import { pageOf, paging } from './paging.js';
 import { auditAction, route } from './route.js';
-import { decimalId, queueName } from './scalars.js';
+import { decimalId, queueName, someOf } from './scalars.js';
 import { timeRange, timestampOut } from './time.js';
 
 /** The actor of an action. The id is null for an unknown user who failed to sign in. */
@@ -108,6 +108,7 @@ export const auditQuery = z.strictObject({
       examples: ['operator:admin'],
     }),
   action: auditAction.optional(),
+  actions: someOf(auditAction.options).optional().describe('Several actions, separated by commas.'),
   target: z
     .string()
     .refine(

@@ -10,6 +10,7 @@ export * from './dead-search.js';
 export * from './dead-task.js';
 export * from './declaration.js';
 export * from './error-analysis/index.js';
+export * from './exact-name.js';
 export * from './explanation.js';
 export * from './forecast.js';
 export * from './idempotency-key.js';

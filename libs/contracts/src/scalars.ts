@@ -207,3 +207,16 @@ export const wholeNumberText = (name: string, minimum: number, maximum: number) 
     .transform(Number)
     .pipe(wholeNumber(minimum, maximum))
     .meta({ type: 'integer', minimum, maximum });
+
+/** Values in a query: separated by commas, or as a repeated parameter. */
+export const someOf = <Value extends string>(options: readonly Value[]) =>
+  z
+    .custom<Value | readonly Value[]>()
+    .transform((given, context): Value[] => {
+      const names = String(given).split(',');
+      const values = options.filter((value) => names.includes(value));
+      if (values.length < names.length)
+        context.addIssue(`This must be one or more of ${options.join(', ')}, each once.`);
+      return values;
+    })
+    .meta({ type: 'array', items: { type: 'string', enum: [...options] }, minItems: 1, uniqueItems: true });

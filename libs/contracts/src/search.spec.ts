@@ -14,7 +14,7 @@ describe('the text of a filter', () => {
     expect(parseFilter('state:dead  type:email thread:order-* age:>2h word')).toEqual([
       { key: 'state', value: 'dead' },
       { key: 'type', value: 'email' },
-      { key: 'thread', value: 'order-*' },
+      { key: 'thread', value: 'order-*', isPattern: true },
       { key: 'age', value: '>2h' },
       { key: '', value: 'word' },
     ]);
@@ -44,6 +44,14 @@ describe('the text of a filter', () => {
 });
 
 describe('a filter of tasks', () => {
+  it('has an exact thread id for an escaped star, and keeps a pattern through formatting', () => {
+    expect(compileFilter(formatFilterPart({ key: 'thread', value: 'a\\*' })).values).toEqual({
+      threadId: 'a\\*',
+    });
+    const pattern = formatFilter(parseFilter(String.raw`thread:"a \\*"`)) ?? '';
+    expect(compileFilter(pattern).texts).toEqual([{ field: 'thread', text: 'a \\*' }]);
+  });
+
   it('takes the narrower of a time and an age', () => {
     const timesOf = (text: string) => enqueueTimesOf(compileFilter(text).values, 600_000);
     const times = 'from:1970-01-01T00:02Z until:"1970-01-01 01:08 +01"';

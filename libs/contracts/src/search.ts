@@ -24,26 +24,46 @@ export interface FilterPart {
   /** The text before the colon; empty for a word. */
   readonly key: string;
   readonly value: string;
+  /** Whether each `*` in a thread id or a type stands for any text. Otherwise it is a part of the name. */
+  readonly isPattern?: true;
 }
 
+const filterKeys =
+  'state queue type thread tag join priority key worker error errorType attempts payload age from until ended endedFrom endedUntil'.split(
+    ' ',
+  );
+
+/** Whether a part has a key that no filter has, as the id `customer:77` does. */
+export const hasUnknownKey = ({ key }: FilterPart): boolean => key !== '' && !filterKeys.includes(key);
+
+/** Whether a `*` can mean both itself and any text. */
+const hasWildcard = ({ key, value }: FilterPart): boolean =>
+  ['thread', 'type'].includes(key) && value.includes('*');
+
 /** Other products exclude with `-queue:c`. As a word it would silently find nothing, so it is a key that is refused. */
-const negatedKey = String.raw`(?:[-!]|NOT\s+)(?:state|queue|type|thread|tag|join|priority|key|worker|error|errorType|group|attempts|payload|age|from|until)`;
+const negatedKey = String.raw`(?:[-!]|NOT\s+)(?:group|${filterKeys.join('|')})`;
 const keyPattern = `[A-Za-z]+|${negatedKey}`;
 const partPattern = new RegExp(String.raw`(?=\S)(?:(${keyPattern}):)?(?:"((?:[^"\\]|\\.)*)"?|(\S*))`, 'g');
 const needsQuotes = new RegExp(String.raw`[\s"]|^$|^NOT$|^(?:${keyPattern}):`);
 
 const unquote = (quoted: string): string => quoted.replaceAll(/\\(.)/g, '$1');
 
-/** Parses a filter. Parts are separated by spaces; a value with spaces is quoted. */
+/** Parses a filter. Parts are separated by spaces; a value with spaces is quoted, and there `\*` is no wildcard. */
 export const parseFilter = (text: string): FilterPart[] =>
-  [...text.matchAll(partPattern)].map(([, key = '', quoted, plain = '']) => ({
-    key,
-    value: quoted === undefined ? plain : unquote(quoted),
-  }));
+  [...text.matchAll(partPattern)].map(([, key = '', quoted, plain = '']) => {
+    const part = { key, value: quoted === undefined ? plain : unquote(quoted) };
+    const isEscaped = quoted?.match(/\\./g)?.includes('\\*') === true;
+    return hasWildcard(part) && !isEscaped ? { isPattern: true, ...part } : part;
+  });
 
 /** Formats a part as it is typed. */
-export const formatFilterPart = ({ key, value }: FilterPart): string => {
-  const text = needsQuotes.test(value) ? `"${value.replaceAll(/["\\]/g, '\\$&')}"` : value;
+export const formatFilterPart = (part: FilterPart): string => {
+  const { key, value, isPattern } = part;
+  const isLiteral = hasWildcard(part) && isPattern !== true;
+  const text =
+    isLiteral || needsQuotes.test(value)
+      ? `"${value.replaceAll(isLiteral ? /["\\*]/g : /["\\]/g, '\\$&')}"`
+      : value;
   return key === '' ? text : `${key}:${text}`;
 };
 
@@ -178,8 +198,9 @@ const compileState = (value: string): CompiledPart => {
 
 const nameSchemas = { queue: queueName, type: taskType, thread: threadId, worker: workerId };
 
-const compileName = (field: keyof typeof nameSchemas, text: string): CompiledPart => {
-  if (text.includes('*')) return { field, text };
+const compileName = (field: keyof typeof nameSchemas, part: FilterPart): CompiledPart => {
+  const text = part.value;
+  if (hasWildcard(part) ? part.isPattern : text.includes('*')) return { field, text };
   const issue = nameSchemas[field].safeParse(text).error?.issues[0]?.message;
   if (issue !== undefined) return { issue };
   if (field === 'worker') return { field, text };
@@ -192,7 +213,8 @@ const compileExact = (
 ): CompiledPart =>
   error === undefined ? { values: { [name]: data } } : { issue: error.issues[0]?.message ?? '' };
 
-const compilePart = ({ key, value }: FilterPart): CompiledPart => {
+const compilePart = (part: FilterPart): CompiledPart => {
+  const { key, value } = part;
   if (/[^A-Za-z]/.test(key))
     return { issue: 'A filter cannot exclude. Name what it should find, or put a text in quotes.' };
   if (value === '') return { issue: 'The value is missing.' };
@@ -232,11 +254,11 @@ const compilePart = ({ key, value }: FilterPart): CompiledPart => {
     case 'type':
     case 'thread':
     case 'worker':
-      return compileName(key, value);
+      return compileName(key, part);
     default:
       return {
         issue:
-          `There is no filter "${key}". Use state, queue, type, thread, tag, join, priority, key, worker, error, errorType, attempts, payload, age, from, until, ended, endedFrom or endedUntil, ` +
+          `There is no filter "${key}". Use ${filterKeys.slice(0, -1).join(', ')} or ${filterKeys.at(-1)}, ` +
           `or put a text with a colon in quotes. For a tag, write tag:${key}:${value}.`,
       };
   }

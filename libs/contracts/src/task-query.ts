@@ -7,31 +7,15 @@ import {
   priority,
   priorityText,
   queueName,
+  someOf,
   tag,
   taskId,
   taskType,
   threadId,
   workerId,
 } from './scalars.js';
-import { taskState, type TaskState, taskPhase } from './task.js';
+import { taskState, taskPhase } from './task.js';
 import { timeRange, timestampIn } from './time.js';
-
-/** States in a query: separated by commas, or as a repeated parameter. */
-const taskStates = z
-  .custom<TaskState | readonly TaskState[]>()
-  .transform((given, context): TaskState[] => {
-    const names = String(given).split(',');
-    const states = taskState.options.filter((state) => names.includes(state));
-    if (states.length < names.length)
-      context.addIssue(`This must be one or more of ${taskState.options.join(', ')}, each once.`);
-    return states;
-  })
-  .meta({
-    type: 'array',
-    items: { type: 'string', enum: taskState.options },
-    minItems: 1,
-    uniqueItems: true,
-  });
 
 /** A boolean in a query, where it arrives as text. */
 export const booleanText = z
@@ -42,7 +26,7 @@ export const booleanText = z
 /** The filter of a list of tasks; `from` and `to` bound `enqueuedAt`. */
 export const taskQuery = z.strictObject({
   queue: queueName.optional(),
-  state: taskStates.optional(),
+  state: someOf(taskState.options).optional(),
   phase: taskPhase.optional(),
   threadId: threadId.optional(),
   type: taskType.optional(),

@@ -74,7 +74,7 @@ export const useDeleteOperator = (id: string) => useChange(() => client.operator
 
 export interface AuditFilter {
   readonly actor?: string | undefined;
-  readonly action?: AuditAction | undefined;
+  readonly actions?: readonly AuditAction[] | undefined;
   readonly target?: string | undefined;
   readonly from?: string | undefined;
   readonly to?: string | undefined;

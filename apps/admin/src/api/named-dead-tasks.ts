@@ -1,4 +1,12 @@
-import { formatFilter, limitKey, parseFilter, tag, threadId } from '@spool/contracts';
+import {
+  compileFilter,
+  formatFilter,
+  isPartOfGroups,
+  limitKey,
+  parseFilter,
+  tag,
+  threadId,
+} from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { client } from './client.js';
 
@@ -10,23 +18,22 @@ const filtersOf = (word: string) => [
 ];
 
 /**
- * The plain words of a search that are exactly the thread, a tag or the limit key of a dead task. An error has none of
- * these, so only the list of tasks can show what such a word finds.
+ * Whether only the list of tasks can show what a search finds. That is so if a word is exactly the thread, a tag or the
+ * limit key of a dead task, or if the matches are older than the tasks that the list of errors searches.
  */
-export const useWordsOfTasks = (q: string | undefined, queue: string | undefined): readonly string[] => {
-  const words = parseFilter(q ?? '').flatMap(({ key, value }) => (key === '' ? value : []));
-  const { data = [] } = useQuery({
-    queryKey: ['words-of-dead-tasks', words, queue],
+export const useNeedsTaskList = (q: string | undefined, queue: string | undefined): boolean => {
+  const parts = parseFilter(q ?? '');
+  const { data = false } = useQuery({
+    queryKey: ['needs-dead-task-list', q, queue],
     queryFn: async ({ signal }) => {
-      const named = words.map(async (word) => {
-        const pages = filtersOf(word).map((filter) =>
-          client.deadTasks.list({ ...filter, queue, limit: 1 }, { signal }),
-        );
-        return (await Promise.all(pages)).some(({ items }) => items.length > 0) ? [word] : [];
-      });
-      return (await Promise.all(named)).flat();
+      const list = (filter: object) => client.deadTasks.list({ ...filter, queue, limit: 1 }, { signal });
+      const named = parts.flatMap(({ key, value }) => (key === '' ? filtersOf(value) : []));
+      if ((await Promise.all(named.map(list))).some(({ items }) => items.length > 0)) return true;
+      if ((await client.deadTasks.groups({ q, queue, limit: 1 }, { signal })).items.length > 0) return false;
+      const { items, nextCursor } = await list({ q });
+      return items.length > 0 || nextCursor !== null;
     },
-    enabled: words.length > 0,
+    enabled: parts.length > 0 && parts.every(isPartOfGroups) && compileFilter(q ?? '').issues.length === 0,
     // The page must not change its view when the operator has restarted the last of these tasks.
     meta: { isLive: false },
   });

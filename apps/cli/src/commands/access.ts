@@ -257,8 +257,13 @@ interface AuditOptions extends PagingOptions {
 export const addAudit = (program: Command): void => {
   listCommand(program, 'audit', 'List the audit log, newest first; --json includes the changes of each entry')
     .option('--actor <actor>', 'only entries of this actor: a name, operator:NAME, key:ID or system')
-    .addOption(new Option('--action <action>', 'with this action').choices(auditAction.options))
-    .option('--target <target>', 'with this target, such as orders, queue:orders or task:4812')
+    .addOption(
+      new Option(
+        '--action <action>',
+        'with exactly this action; the console saves with queue.put and schedule.put',
+      ).choices(auditAction.options),
+    )
+    .option('--target <target>', 'with this whole name or id, such as orders, queue:orders or task:4812')
     .option('--from <time>', 'at this time or later', timeArgument)
     .option('--to <time>', 'before this time', timeArgument)
     .action(

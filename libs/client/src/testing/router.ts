@@ -168,8 +168,8 @@ const dispatch = async (
     dequeueId: validate(dequeueId.nullable(), request.headers.get(dequeueIdHeader)),
     usesQueueTimeout: request.headers.get(keepaliveTimeoutHeader) === 'queue',
   };
-  const isKeyed =
-    route.takesIdempotencyKey === true && !(isRecord(asked.body) && asked.body['dryRun'] === true);
+  const isDryRun = [asked.body, asked.query].some((part) => isRecord(part) && part['dryRun'] === true);
+  const isKeyed = route.takesIdempotencyKey === true && !isDryRun;
   const key = isKeyed ? request.headers.get('idempotency-key') : null;
   const act = (): unknown => handle(asked);
   const result = await (key === null

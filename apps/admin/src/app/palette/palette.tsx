@@ -2,6 +2,7 @@ import { Loader } from '@mantine/core';
 import { createSpotlight, Spotlight } from '@mantine/spotlight';
 import { IconSearch } from '@tabler/icons-react';
 import { useEffect, useState } from 'react';
+import { useExactText } from '../../api/exact-names.js';
 import { takeEarlyKeys } from '../../ui/keys.js';
 import {
   filterCommands,
@@ -83,12 +84,15 @@ const useResults = (text: string) => {
 /** The command palette. */
 export const Palette = ({ opening }: { readonly opening: number }) => {
   const [query, setQuery] = useState('');
-  const text = query.trim();
+  // Only spaces at the ends need the lookup, because the palette searches for the whole text anyway.
+  const exact = useExactText(query === query.trim() ? undefined : query);
+  const text = exact.text || query.trim();
   useEffect(() => {
     if (opening > 0) spotlight.open();
   }, [opening]);
-  const { groups, isWaiting, isAmbiguous } = useResults(text);
-  const holdEnter = useHeldEnter(text, isWaiting || isAmbiguous);
+  const { groups, isAmbiguous, ...results } = useResults(text);
+  const isWaiting = results.isWaiting || exact.isLoading;
+  const holdEnter = useHeldEnter(query, isWaiting || isAmbiguous);
   return (
     <Spotlight
       store={store}
@@ -118,7 +122,7 @@ export const Palette = ({ opening }: { readonly opening: number }) => {
           const early = takeEarlyKeys();
           if (early.text === '') return;
           setQuery(early.text);
-          if (early.isEntered) holdEnter(early.text.trim());
+          if (early.isEntered) holdEnter(early.text);
         },
         onKeyDownCapture: (event) => {
           const isEarly =
@@ -126,7 +130,7 @@ export const Palette = ({ opening }: { readonly opening: number }) => {
             !event.nativeEvent.isComposing &&
             isWaiting &&
             store.getState().selected <= 0;
-          holdEnter(isEarly ? text : null);
+          holdEnter(isEarly ? query : null);
           if (isEarly) event.stopPropagation();
         },
       }}

@@ -16,10 +16,11 @@ describe('search parameters', () => {
 });
 
 describe('the filter of the audit log', () => {
-  it('reads a number as a task id and trims the actor', () => {
-    expect(auditFilterOf({ actor: ' ann ', target: '4812' })).toMatchObject({
+  it('trims the actor, leaves a number open to every kind of target, and finds both kinds of edit', () => {
+    expect(auditFilterOf({ actor: ' ann ', target: '4812', action: 'queue.patch' })).toMatchObject({
       actor: 'ann',
-      target: 'task:4812',
+      target: '4812',
+      actions: ['queue.put', 'queue.patch'],
     });
   });
 

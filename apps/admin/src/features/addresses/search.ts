@@ -1,5 +1,6 @@
 import {
   auditAction,
+  type AuditAction,
   consolePath,
   deadTaskGroupSort,
   deadTaskGroupStatus,
@@ -198,23 +199,29 @@ const trimmed = (value: string | undefined): string | undefined => value?.trim()
 const timeParameter = (value: string | undefined): string | undefined =>
   value !== undefined && !Number.isNaN(Date.parse(value)) ? new Date(value).toISOString() : undefined;
 
-const taskIdPattern = /^[0-9]{1,19}$/;
+/** The console saves a form with PUT, and programs often use PATCH. Whoever looks for edits means both. */
+const editActions = [
+  ['queue.put', 'queue.patch'],
+  ['schedule.put', 'schedule.patch'],
+] as const;
 
-/** Converts the search of the audit log to the filter of the API, without its issues. A number alone is a task's id. */
-export const auditFilterOf = ({ actor, action, target, from, to }: AuditSearch): AuditFilter => {
-  const targetText = trimmed(target);
-  return {
-    actor: trimmed(actor),
-    action: auditAction.safeParse(action).data,
-    target: targetText !== undefined && taskIdPattern.test(targetText) ? `task:${targetText}` : targetText,
-    from: timeParameter(from),
-    to: timeParameter(to),
-  };
-};
+/** The actions that the filter of the audit log treats as one. */
+export const actionsLike = (action: AuditAction): readonly AuditAction[] =>
+  editActions.find((actions) => actions.some((one) => one === action)) ?? [action];
+
+/** Converts the search of the audit log to the filter of the API, without its issues. */
+export const auditFilterOf = ({ actor, action, target, from, to }: AuditSearch): AuditFilter => ({
+  actor: trimmed(actor),
+  actions: auditAction.transform(actionsLike).safeParse(action).data,
+  target: target || undefined,
+  from: timeParameter(from),
+  to: timeParameter(to),
+});
 
 /** A sentence for each value in the search of the audit log that is no filter. */
 export const auditIssuesOf = (search: AuditSearch): string[] => {
-  const filter = auditFilterOf(search);
+  const { actions: action, ...times } = auditFilterOf(search);
+  const filter = { action, ...times };
   return (['action', 'from', 'to'] as const).flatMap((name) => {
     const value = trimmed(search[name]);
     if (value === undefined || filter[name] !== undefined) return [];

@@ -13,12 +13,12 @@ const typesOf = (tasks: readonly TaskSummary[]): string[] => {
 /** The keys that a search suggests. An age counts from `event`. */
 export const useFilterFields = (tasks: readonly TaskSummary[], event: 'enqueue' | 'death'): FilterField[] => [
   { key: 'state', hint: 'status of the task', values: [...filterStates.keys()] },
-  { key: 'queue', hint: 'queue name', values: useQueueNames() },
-  { key: 'type', hint: 'task type', values: typesOf(tasks) },
-  { key: 'thread', hint: 'thread id; * matches any text', values: [] },
+  { key: 'queue', hint: 'a whole queue name, or a pattern with *', values: useQueueNames() },
+  { key: 'type', hint: 'a whole task type, or a pattern with *', values: typesOf(tasks) },
+  { key: 'thread', hint: 'a whole thread id, or a pattern with *', values: [] },
   { key: 'worker', hint: 'worker of any attempt', values: useWorkerIds() },
   { key: 'priority', hint: '0 (most urgent) to 9', values: [] },
-  { key: 'key', hint: 'limit key', values: [] },
+  { key: 'key', hint: 'a whole limit key', values: [] },
   { key: 'tag', hint: 'a whole tag', values: [] },
   { key: 'join', hint: 'id of a join', values: [] },
   { key: 'error', hint: 'error type, message or cause', values: [] },

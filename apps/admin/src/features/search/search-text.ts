@@ -33,13 +33,13 @@ export const searchPartsOf = (search: DlqSearch): FilterPart[] => [
 export const searchIssuesOf = (search: DlqSearch) =>
   compileDeadFilter(formatFilter(searchPartsOf(search)) ?? '').issues;
 
-/** The address for a text. A typed `*` is a wildcard, but a `*` that came in a link is a part of the name. */
-export const addressOfText = (text: string | undefined, before: DlqSearch): Partial<DlqSearch> => {
+/** The address for a text. Its parameters are exact, so a pattern stays in `q`. */
+export const addressOfText = (text: string | undefined): Partial<DlqSearch> => {
   let rest = parseFilter(text ?? '');
   const address: Partial<DlqSearch> = {};
   for (const [key, name] of parameters) {
     const part = rest.find(
-      (one) => one.key === key && (!one.value.includes('*') || one.value === before[name]),
+      (one) => one.key === key && one.isPattern !== true && !(key === 'queue' && one.value.includes('*')),
     );
     address[name] = part?.value;
     rest = rest.filter((one) => one !== part);

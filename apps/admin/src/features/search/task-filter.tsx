@@ -9,7 +9,9 @@ import {
   useCombobox,
   type ComboboxStore,
 } from '@mantine/core';
+import { useCallbackRef } from '@mantine/hooks';
 import {
+  exactNamesOf,
   formatFilter,
   formatFilterPart,
   limits,
@@ -19,7 +21,8 @@ import {
   type SavedView,
 } from '@spool/contracts';
 import { IconBookmark, IconFilter, IconTrash } from '@tabler/icons-react';
-import { type KeyboardEvent, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useExactNames } from '../../api/exact-names.js';
 import { useFoundWorkerIds } from '../../api/monitoring.js';
 import { useDeleteView, useSaveView, useViews } from '../../api/tasks.js';
 import { PopoverAction, PopoverList } from '../../ui/forms/popover-list.js';
@@ -37,7 +40,8 @@ interface DraftFieldProps {
   readonly draft: string;
   readonly combobox: ComboboxStore;
   readonly onDraft: (draft: string) => void;
-  readonly onCommit: () => void;
+  readonly onEnter: () => void;
+  readonly onLeave: () => void;
   readonly onRemoveLast: () => void;
 }
 
@@ -45,15 +49,11 @@ interface DraftFieldProps {
 let removedWithFocus: string | null = null;
 
 /** A search can change the view of its page, which replaces the field. The new field then takes over the focus. */
-const useFocusAcrossViews = (label: string, closeDropdown: () => void) => {
+const useFocusAcrossViews = (label: string) => {
   const field = useRef<HTMLInputElement>(null);
-  const onTakeOver = useEffectEvent(closeDropdown);
   useLayoutEffect(() => {
     const input = field.current;
-    if (removedWithFocus === label) {
-      input?.focus();
-      onTakeOver();
-    }
+    if (removedWithFocus === label) input?.focus();
     return () => {
       if (input !== document.activeElement) return;
       removedWithFocus = label;
@@ -64,8 +64,8 @@ const useFocusAcrossViews = (label: string, closeDropdown: () => void) => {
 };
 
 const DraftField = (props: DraftFieldProps) => {
-  const { label, placeholder, draft, combobox, onDraft, onCommit, onRemoveLast } = props;
-  const field = useFocusAcrossViews(label, () => combobox.closeDropdown());
+  const { label, placeholder, draft, combobox, onDraft, onEnter, onLeave, onRemoveLast } = props;
+  const field = useFocusAcrossViews(label);
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
     if (event.key === 'Backspace' && draft === '') onRemoveLast();
     // Escape leaves the field for its bar, where the page's shortcuts work.
@@ -74,7 +74,7 @@ const DraftField = (props: DraftFieldProps) => {
     if (event.key !== 'Enter' || isChoosing) return;
     event.preventDefault();
     combobox.closeDropdown();
-    onCommit();
+    onEnter();
   };
   return (
     <Combobox.EventsTarget>
@@ -91,11 +91,11 @@ const DraftField = (props: DraftFieldProps) => {
           combobox.openDropdown();
           combobox.resetSelectedOption();
         }}
-        onFocus={() => combobox.openDropdown()}
+        onFocus={() => removedWithFocus !== label && combobox.openDropdown()}
         onClick={() => combobox.openDropdown()}
         onBlur={() => {
           combobox.closeDropdown();
-          onCommit();
+          onLeave();
         }}
         onKeyDown={onKeyDown}
       />
@@ -175,27 +175,47 @@ const Chip = ({ part, issue, onRemove }: ChipProps) => (
   </Pill>
 );
 
+/** The whole of a typed text is tried as a name before it is parsed, so Enter may have to wait for the service. */
 const useFilterDraft = ({ value = '', onChange }: Pick<FilterBarProps, 'value' | 'onChange'>) => {
   const [draft, setDraft] = useState('');
+  const entered = useRef<readonly string[]>([]);
+  const { load, known } = useExactNames(draft);
   const parts = parseFilter(value);
-  const commit = (text: string): void => {
-    const added = parseFilter(text);
-    setDraft('');
+  // The filter may change while a text waits, and its page may close.
+  const add = useCallbackRef((more: readonly FilterPart[]): void => {
+    const added = [...entered.current.flatMap((text) => known(text) ?? parseFilter(text)), ...more];
+    entered.current = [];
     if (added.length > 0) onChange(formatFilter([...parts, ...added]));
+  });
+  useEffect(() => () => void (entered.current = []), []);
+  // A click that leaves the field may act on the filter, so this does not wait.
+  const commit = (added: readonly FilterPart[] = [known(draft) ?? parseFilter(draft)].flat()): void => {
+    setDraft('');
+    add(added);
+  };
+  const enter = (): void => {
+    const texts = [...entered.current, draft];
+    if (texts.every((text) => exactNamesOf(text).length === 0)) return commit();
+    setDraft('');
+    entered.current = texts;
+    void Promise.all(texts.map(load)).then(() => entered.current === texts && add([]));
   };
   const removeAt = (index: number): void => onChange(formatFilter(parts.filter((_, at) => at !== index)));
-  return { draft, setDraft, parts, commit, removeAt };
+  return { draft, setDraft, parts, enter, commit, removeAt };
 };
 
 /** The bar of a filter. Its parts are chips; keys and values of the next part are suggested. */
 export const FilterBar = ({ label, placeholder, value, onChange, fields, issues }: FilterBarProps) => {
-  const { draft, setDraft, parts, commit, removeAt } = useFilterDraft({ value, onChange });
+  const { draft, setDraft, parts, enter, commit, removeAt } = useFilterDraft({ value, onChange });
   const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() });
   const typedWorker = /^worker:(.+)/.exec(draft)?.[1] ?? '';
   const suggestions = suggestionsFor(draft, fields, useFoundWorkerIds(typedWorker));
   const select = (text: string): void => {
     if (text.endsWith(':')) setDraft(text);
-    else commit(text);
+    else {
+      commit(parseFilter(text));
+      combobox.closeDropdown();
+    }
     combobox.resetSelectedOption();
   };
   return (
@@ -223,7 +243,8 @@ export const FilterBar = ({ label, placeholder, value, onChange, fields, issues 
                 draft={draft}
                 combobox={combobox}
                 onDraft={setDraft}
-                onCommit={() => commit(draft)}
+                onEnter={enter}
+                onLeave={() => commit()}
                 onRemoveLast={() => removeAt(parts.length - 1)}
               />
             </Pill.Group>

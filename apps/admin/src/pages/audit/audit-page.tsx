@@ -3,6 +3,7 @@ import { getRouteApi, Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { readAuditPage, useAudit, type AuditFilter } from '../../api/access.js';
 import { errorOf } from '../../api/client.js';
+import { useExactText } from '../../api/exact-names.js';
 import type { LiveList } from '../../api/live/live-list.js';
 import { ActivityViews } from '../../features/activity/activity-views.js';
 import { OperationTarget, Actor, auditColumns, Target } from '../../features/activity/audit-columns.js';
@@ -14,7 +15,12 @@ import {
   type Change,
 } from '../../features/activity/audit-text.js';
 import { QueueLink } from '../../features/addresses/links.js';
-import { auditFilterOf, auditIssuesOf, type AuditSearch } from '../../features/addresses/search.js';
+import {
+  actionsLike,
+  auditFilterOf,
+  auditIssuesOf,
+  type AuditSearch,
+} from '../../features/addresses/search.js';
 import { saveFile } from '../../features/changes/csv-export.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { LiveTable } from '../../features/reads/live-table.js';
@@ -117,8 +123,8 @@ const unrecordedActions: readonly string[] = [
   'task.fail',
 ];
 const actionChoices = auditAction.options
-  .filter((action) => !unrecordedActions.includes(action))
-  .map((action) => ({ value: action, label: action }));
+  .filter((action) => !unrecordedActions.includes(action) && actionsLike(action)[0] === action)
+  .map((action) => ({ value: action, label: actionsLike(action).join(' or ') }));
 
 const exportFormats = [
   { label: 'Export CSV', name: 'audit.csv', type: 'text/csv', format: formatCsv },
@@ -167,7 +173,8 @@ export const AuditPage = () => {
   const search = route.useSearch();
   const { actor, action, target, from, to, open } = search;
   const navigate = route.useNavigate();
-  const filter = auditFilterOf(search);
+  const exact = useExactText(target);
+  const filter = auditFilterOf({ ...search, target: exact.isThread ? `thread:${exact.text}` : exact.text });
   const issues = auditIssuesOf(search);
   const list = useAudit(filter);
   const show = (change: Partial<AuditSearch>, replace: boolean) =>
@@ -194,12 +201,13 @@ export const AuditPage = () => {
         <ChoiceFilter
           label="Action"
           all="All actions"
-          value={action}
+          value={filter.actions?.[0] ?? action}
           choices={actionChoices}
           onChange={(value) => filterBy({ action: value })}
         />
         <TextFilter
           label="Target (name or id)"
+          keepsSpaces
           value={target}
           onChange={(value) => filterBy({ target: value })}
         />
@@ -219,6 +227,9 @@ export const AuditPage = () => {
           list={list}
           isFiltered={[actor, action, target, from, to].some((value) => value !== undefined)}
           emptyText="Every action of an operator and every administrative call is listed here."
+          noMatchHint={
+            <p>The actor and the target must be a whole name or id, in the same upper and lower case.</p>
+          }
           openKey={open}
           onOpen={({ id }) => show({ open: id }, open !== undefined)}
         />

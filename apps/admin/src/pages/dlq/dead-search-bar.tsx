@@ -23,7 +23,7 @@ export const DeadSearchBar = ({ search, onChange, tasks = [], children }: DeadSe
         label="Search dead tasks"
         placeholder="A word, or error:deadlock queue:orders"
         value={formatFilter(searchPartsOf(search))}
-        onChange={(text) => onChange(addressOfText(text, search))}
+        onChange={(text) => onChange(addressOfText(text))}
         fields={fields.filter(({ key }) => key !== 'state')}
         issues={searchIssuesOf(search)}
       />

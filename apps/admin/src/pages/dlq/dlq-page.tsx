@@ -1,7 +1,7 @@
 import { formatFilter, isPartOfGroups, parseFilter } from '@spool/contracts';
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
 import { useDeadTasks, useErrorGroup } from '../../api/dead-tasks.js';
-import { useWordsOfTasks } from '../../api/named-dead-tasks.js';
+import { useNeedsTaskList } from '../../api/named-dead-tasks.js';
 import { useMissingPermission } from '../../api/session.js';
 import {
   deadTaskFilterOf,
@@ -68,6 +68,28 @@ const taskSearchOf = (search: DlqSearch): string =>
     ...searchPartsOf(search).filter(({ key }) => !['state', 'age', 'from', 'until'].includes(key)),
   ]) ?? '';
 
+/** Says what the list of tasks makes of the filters that came from the list of errors. */
+const GroupHints = ({ search }: { readonly search: DlqSearch }) => {
+  const { groups } = groupFilterOf(search.group);
+  return (
+    <>
+      {groups !== undefined && (
+        <p className="group-search-hint">
+          These are the tasks of {groups.split(',').length} selected errors.{' '}
+          <Link to="/dlq" search={{ ...search, group: undefined, view: 'tasks' }}>
+            Show the tasks of every error
+          </Link>
+        </p>
+      )}
+      {search.status !== undefined && search.group === undefined && (
+        <p className="group-search-hint">
+          Only errors have a status, so this list also has the tasks of errors that are not {search.status}.
+        </p>
+      )}
+    </>
+  );
+};
+
 /** Dead tasks, newest first, with a panel and a selection. */
 const DeadTaskList = ({ search, onChange }: DlqViewProps) => {
   const { queue, group, open, tab } = search;
@@ -104,14 +126,7 @@ const DeadTaskList = ({ search, onChange }: DlqViewProps) => {
       }
     >
       {filter.group !== undefined && <ErrorGroupHeader {...filtered} />}
-      {filter.groups !== undefined && (
-        <p className="group-search-hint">
-          These are the tasks of {filter.groups.split(',').length} selected errors.{' '}
-          <Link to="/dlq" search={{ ...search, group: undefined, view: 'tasks' }}>
-            Show the tasks of every error
-          </Link>
-        </p>
-      )}
+      <GroupHints search={search} />
       <DeadTaskFilters
         search={search}
         times={times}
@@ -148,31 +163,36 @@ const showsTaskList = ({ q = '', ...search }: DlqSearch): boolean =>
 
 const exactMatch = { exact: true } as const;
 
+/** A switch keeps the whole search. So a search that only tasks can match has no link to the errors. */
 const ViewSwitch = ({ search }: { readonly search: DlqSearch }) => {
-  const { queue } = search;
-  const q = formatFilter(parseFilter(search.q ?? '').filter(isPartOfGroups));
-  // Without a named view, a word that names tasks would lead back to their list.
-  const ofErrors = useWordsOfTasks(search.q, queue).length > 0 ? 'errors' : undefined;
-  // The current view keeps its filter. On the page of an error, it leads to the tasks of every error.
-  const kept: DlqSearch =
-    search.group === undefined ? search : { ...search, group: undefined, view: 'tasks' };
-  const views = [
-    { label: 'By error', search: { queue, q, view: ofErrors }, isCurrent: !showsTaskList(search) },
-    { label: 'By task', search: { queue, q: search.q, view: 'tasks' }, isCurrent: showsTaskList(search) },
-  ] as const;
+  const { queue, status, order } = search;
+  const parts = searchPartsOf({ ...search, queue: undefined });
+  const ofTasks = parts.filter((part) => !isPartOfGroups(part));
+  const q = formatFilter(parts);
+  // Without a named view, a search that needs the tasks would lead back to their list.
+  const view = useNeedsTaskList(q, queue) ? 'errors' : undefined;
+  const isOfTasks = showsTaskList(search);
+  // On the page of an error, "By task" leads to the tasks of every error.
+  const tasks: DlqSearch =
+    isOfTasks && search.group === undefined ? search : { ...search, group: undefined, view: 'tasks' };
+  const link = (label: string, to: DlqSearch, isCurrent: boolean) => (
+    <Link to="/dlq" search={to} activeOptions={exactMatch} aria-current={isCurrent ? 'page' : undefined}>
+      {label}
+    </Link>
+  );
   return (
     <nav className="view-switch" aria-label="View">
-      {views.map((view) => (
-        <Link
-          key={view.label}
-          to="/dlq"
-          search={view.isCurrent ? kept : view.search}
-          activeOptions={exactMatch}
-          aria-current={view.isCurrent ? 'page' : undefined}
-        >
-          {view.label}
-        </Link>
-      ))}
+      {ofTasks.length === 0 ? (
+        link('By error', isOfTasks ? { queue, q, status, order, view } : search, !isOfTasks)
+      ) : (
+        <ActionButton
+          label="By error"
+          variant="subtle"
+          disabledReason={`Errors cannot be searched by ${ofTasks.map(({ key }) => key).join(', ')}. Remove that from the search first.`}
+          onClick={() => undefined}
+        />
+      )}
+      {link('By task', tasks, isOfTasks)}
     </nav>
   );
 };
@@ -184,9 +204,9 @@ const addsHistoryEntry = ({ open }: DlqSearch, change: Partial<DlqSearch>): bool
 /** Dead tasks, by error or one by one. */
 export const DlqPage = () => {
   const address = route.useSearch();
-  const namesTasks = useWordsOfTasks(address.q, address.queue).length > 0;
+  const needsTasks = useNeedsTaskList(address.q, address.queue);
   const search: DlqSearch =
-    namesTasks && address.view === undefined ? { ...address, view: 'tasks' } : address;
+    needsTasks && address.view === undefined ? { ...address, view: 'tasks' } : address;
   const navigate = route.useNavigate();
   const show = (change: Partial<DlqSearch>) =>
     void navigate({

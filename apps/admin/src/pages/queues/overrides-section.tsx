@@ -70,22 +70,25 @@ const columns: readonly Column<Row>[] = [
 
 /** The overrides of a queue; nothing while it has none. */
 export const OverridesSection = ({ queue, perKey }: Pick<Row, 'queue' | 'perKey'>) => {
-  const [limitKey, setLimitKey] = useState<string>();
+  const [typed, setTyped] = useState<string>();
+  // The spaces at the ends of a text count only if a key has them.
+  const isExact = useOverrides({ queue, limitKey: typed }).data?.items[0]?.limitKey === typed;
+  const limitKey = isExact ? typed : typed?.trim() || undefined;
   const [cursors, setCursors] = useState<readonly string[]>([]);
   const first = useOverrides({ queue });
   const query = useOverrides({ queue, limitKey, cursor: cursors.at(-1) });
   if (first.isPending || first.data?.items.length === 0) return null;
   const next = query.isPlaceholderData ? null : (query.data?.nextCursor ?? null);
-  const isLong = (first.data?.nextCursor ?? null) !== null || limitKey !== undefined || cursors.length > 0;
+  const isLong = (first.data?.nextCursor ?? null) !== null || typed !== undefined || cursors.length > 0;
   const find = (text: string | undefined) => {
-    setLimitKey(text);
+    setTyped(text);
     setCursors([]);
   };
   return (
     <Section title={title}>
       {isLong && (
         <Group align="flex-end" gap="xs" mb="xs">
-          <TextFilter label="Complete key" value={limitKey} onChange={find} />
+          <TextFilter label="Complete key" keepsSpaces value={typed} onChange={find} />
           <Button
             variant="default"
             disabled={cursors.length === 0}

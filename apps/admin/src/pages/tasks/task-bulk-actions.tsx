@@ -67,7 +67,7 @@ const selectionOf = (action: OperationAction, text: string): BulkActionSearch =>
     const parts = parseFilter(text).filter(
       ({ key, value }) => key !== 'join' && !(key === 'state' && value === 'dead'),
     );
-    return { ...addressOfText(formatFilter(parts), {}), joinId };
+    return { ...addressOfText(formatFilter(parts)), joinId };
   }
   const { from, to } = enqueueTimesOf(values, serverNowMs());
   const times = { from: timeOf(from), to: timeOf(to) };

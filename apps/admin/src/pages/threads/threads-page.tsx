@@ -7,6 +7,7 @@ import {
   type ThreadSummary,
 } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
+import { useExactText } from '../../api/exact-names.js';
 import { useHeldThreads, useLargestThreads, useThreadStrips } from '../../api/threads.js';
 import { scopedThreadColumn } from '../../features/addresses/links.js';
 import type { ThreadsSearch } from '../../features/addresses/search.js';
@@ -182,7 +183,7 @@ export const ThreadsPage = () => {
   const { queue } = search;
   const view = viewOf(search);
   // Held has no field for the prefix. The address keeps the prefix for the other tabs.
-  const prefix = view === 'held' ? undefined : search.prefix;
+  const prefix = useExactText(view === 'held' ? undefined : search.prefix).text || undefined;
   const isTable = view === 'held' || view === 'largest';
   // The tabs show the counts of this response also above a table.
   const filter = isTable ? { queue, prefix, limit: 1 } : { queue, prefix, show: view, limit: limits.strips };
@@ -210,13 +211,18 @@ export const ThreadsPage = () => {
         <ViewTabs view={view} counts={strips.data} onChange={(next) => change(searchOf(next))} />
         <search className="filters" aria-label="Filter threads">
           {view !== 'held' && (
-            <TextFilter label="Begins with" value={prefix} onChange={(value) => change({ prefix: value })} />
+            <TextFilter
+              label="Begins with"
+              keepsSpaces
+              value={search.prefix}
+              onChange={(value) => change({ prefix: value })}
+            />
           )}
           <QueueFilter value={queue} onChange={(value) => change({ queue: value })} />
         </search>
       </div>
       {view === 'held' && <HeldThreads {...search} />}
-      {view === 'largest' && <LargestThreads {...search} />}
+      {view === 'largest' && <LargestThreads {...search} prefix={prefix} />}
       {!isTable && (
         <Strips
           key={JSON.stringify(filter)}

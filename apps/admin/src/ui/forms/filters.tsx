@@ -14,18 +14,24 @@ export interface FilterProps {
   readonly onChange: (value: string | undefined) => void;
 }
 
-/** A text filter. It is trimmed, and applied when the typing pauses, and before a button acts on the filter. */
-export const TextFilter = ({ label, value = '', onChange }: FilterProps) => {
+interface TextFilterProps extends FilterProps {
+  /** For a name that can have spaces at its ends. Any other text is trimmed. */
+  readonly keepsSpaces?: boolean;
+}
+
+/** A text filter. It is applied when the typing pauses, and before a button acts on the filter. */
+export const TextFilter = ({ label, value = '', onChange, keepsSpaces = false }: TextFilterProps) => {
+  const textOf = (typed: string): string => (keepsSpaces ? typed : typed.trim());
   const [draft, setDraft] = useState(value);
   const [seen, setSeen] = useState(value);
   const commit = useDebouncedCallback((typed: string) => {
-    const text = typed.trim();
+    const text = textOf(typed);
     setSeen(text);
     onChange(text === '' ? undefined : text);
   }, debounceMs);
   if (value !== seen) {
     setSeen(value);
-    if (draft.trim() !== value) setDraft(value);
+    if (textOf(draft) !== value) setDraft(value);
   }
   return (
     <TextInput

@@ -19,17 +19,20 @@ export class AuditService {
     const page = this.cursors.page('audit', query, [timeValue, idValue]);
     const { rows } = page;
     const before = page.after && { atMs: page.after[0], id: page.after[1] };
+    const actions = query.actions?.filter((one) => one === (query.action ?? one)) ?? [query.action];
     const found = await reads.read(async (sql) => {
       const { targets, mentions } = await targetsOf(sql, query.target);
       const actors = await actorsOf(sql, query.actor);
       return await Promise.all(
-        actors.flatMap((actor) => {
-          const selection = { ...query, actor, before, rows };
-          return [
-            ...targets.map((target) => selectAudit(sql, { ...selection, target })),
-            ...mentions.map((mention) => selectAuditMentions(sql, mention, selection)),
-          ];
-        }),
+        actors.flatMap((actor) =>
+          actions.flatMap((action) => {
+            const selection = { ...query, actor, action, before, rows };
+            return [
+              ...targets.map((target) => selectAudit(sql, { ...selection, target })),
+              ...mentions.map((mention) => selectAuditMentions(sql, mention, selection)),
+            ];
+          }),
+        ),
       );
     });
     const newest = [...indexBy(found.flat(), ({ id }) => id).values()].toSorted(newestFirst).slice(0, rows);

@@ -8,6 +8,7 @@ import {
   deadTaskGroupStatus,
   exportFormat,
   needsTypedCount,
+  hasUnknownKey,
   parseFilter,
   previewPageOf,
   withFixedAges,
@@ -38,6 +39,7 @@ import { RepeatableOption } from '../../option-checks.js';
 import { RelativeArgument } from '../../server-time.js';
 import { type Column, formatError, formatTime, truncate } from '../../terminal.js';
 import { exportDeadTasks, type ExportOptions } from './dead-export.js';
+import { withExactSearch } from './exact-search.js';
 import { describeCause } from '../operations/operation-groups.js';
 import { noteDeadOfErrors } from '../operations/other-dead.js';
 import {
@@ -81,8 +83,9 @@ const queueOption = (): Option =>
   new RepeatableOption('-q, --queue <queue>', 'only in this queue; repeat it for several', collect);
 
 const collectSearch = (text: string, before?: RelativeArgument): RelativeArgument => {
+  // An id such as `order:` only looks like a part without a value.
   const parts = parseFilter(text);
-  if (parts.length === 0 || parts.some(({ value }) => value === ''))
+  if (parts.length === 0 || parts.some((part) => part.value === '' && !hasUnknownKey(part)))
     throw new InvalidArgumentError('It has an empty value.');
   return new RelativeArgument((nowMs) =>
     withFixedAges(before === undefined ? text : `${before.textAt(nowMs)} ${text}`, nowMs),
@@ -199,11 +202,12 @@ type GroupOptions = PagingOptions & DeadFilterOptions & Pick<DeadTaskGroupQuery,
 
 const addReadCommands = (dead: Command): void => {
   withDeadFilter(listCommand(dead, 'list', 'List dead tasks, starting with the task that died last')).action(
-    withContext((context, options: PagingOptions & DeadFilterOptions) =>
-      printList(context, deadColumns, options, (paging) =>
-        context.client.deadTasks.list({ ...filterOf(options), ...paging }),
-      ),
-    ),
+    withContext(async (context, options: PagingOptions & DeadFilterOptions) => {
+      const filter = filterOf(await withExactSearch(context, options, 'tasks'));
+      await printList(context, deadColumns, options, (paging) =>
+        context.client.deadTasks.list({ ...filter, ...paging }),
+      );
+    }),
   );
   listCommand(dead, 'groups', 'Group the dead tasks by their error, and list the largest group first')
     .addOption(queueOption())
@@ -217,8 +221,9 @@ const addReadCommands = (dead: Command): void => {
       ),
     )
     .action(
-      withContext((context, { queue, search, status, sort, ...options }: GroupOptions) =>
-        printList(context, groupColumns, options, (paging) =>
+      withContext(async (context, options: GroupOptions) => {
+        const { queue, search, status, sort } = await withExactSearch(context, options, 'groups');
+        await printList(context, groupColumns, options, (paging) =>
           context.client.deadTasks.groups({
             ...oneOrSeveral('queue', queue),
             q: search,
@@ -226,8 +231,8 @@ const addReadCommands = (dead: Command): void => {
             sort,
             ...paging,
           }),
-        ),
-      ),
+        );
+      }),
     );
   subcommand(dead, 'show <id>', 'Show a dead task, with its payload and its attempts').action(
     withContext(async (context, id: string) => showTask(context, await context.client.tasks.get(id))),
@@ -315,7 +320,7 @@ const addRestart = (dead: Command): void => {
         if (ids.length === 0)
           return await runOperation(
             context,
-            { action: 'restart', filter: filterOf(options), first },
+            { action: 'restart', filter: filterOf(await withExactSearch(context, options, 'change')), first },
             options,
           );
         if (hasFilter(options)) throw usageError('Give ids or a filter, not both.');
@@ -348,7 +353,7 @@ const addDelete = (dead: Command): void => {
   ).action(
     withContext(async (context, ids: readonly string[], options: OperationOptions) => {
       if (ids.length > 0 && hasFilter(options)) throw usageError('Give ids or a filter, not both.');
-      const filter = ids.length === 0 ? filterOf(options) : { ids };
+      const filter = ids.length === 0 ? filterOf(await withExactSearch(context, options, 'change')) : { ids };
       if (ids.length === 0 || options.dryRun === true)
         return await runOperation(context, { action: 'delete', filter }, options);
       const deletion: NewOperation = { action: 'delete', filter };
@@ -380,8 +385,16 @@ const addExport = (dead: Command): void => {
       '\nThe file of --output is created only when the export is complete.\n\nExamples:\n  spool dead export --queue orders --from -2h --output dead.csv\n  spool dead export --queue orders | spool enqueue orders-test --tasks',
     )
     .action(
-      withContext((context, ids: readonly string[], options: DeadFilterOptions & ExportOptions) =>
-        exportDeadTasks(context, { ...filterOf(options), ids: ids.length === 0 ? undefined : ids }, options),
+      withContext(
+        async (context, ids: readonly string[], options: DeadFilterOptions & ExportOptions) =>
+          await exportDeadTasks(
+            context,
+            {
+              ...filterOf(await withExactSearch(context, options, 'tasks')),
+              ids: ids.length === 0 ? undefined : ids,
+            },
+            options,
+          ),
       ),
     );
 };
