@@ -203,3 +203,20 @@ it('The retry of one task shows a preview if it takes other tasks of its thread 
   await expectRowCount(page, 'Examples', 2);
   expect(await calls.dequeue(queue)).toEqual([]);
 });
+
+it('The restart of a whole thread leaves out the thread of the same id in another queue', async () => {
+  const [queue, other] = [await calls.makeQueue({ threadScope: 'queue' }), await calls.makeQueue()];
+  const [, id] = await makeDead(calls, queue, [{ threadId: queue }, { threadId: queue }]);
+  await makeDead(calls, other, [{ threadId: queue }]);
+  const page = await stage.open(`/dlq/plan?ids=${id}`);
+
+  await page.getByRole('link', { name: 'Restart the whole thread in order' }).click();
+
+  await expectShown(button(page, 'Restart 2 tasks'));
+});
+
+it('The active threads offer no change of all threads', async () => {
+  const page = await stage.open('/threads');
+  await button(page, 'Change all').hover();
+  await expectShown(page.getByText('A bulk change cannot select the active threads.'));
+});
