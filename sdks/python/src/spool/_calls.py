@@ -2,14 +2,13 @@
 
 import re
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from datetime import datetime
 from typing import cast
 from urllib.parse import quote, urlencode
 
 from . import _checks
 from ._codec import JsonCodec
-from ._endpoint import Call
+from ._endpoint import Call, new_key
 from ._errors import SpoolError
 from ._json import Fields, Raw, present, with_floats, write, write_parsed
 from ._producer import Producer
@@ -60,17 +59,7 @@ async def delete_task(producer: Producer, task_id: str) -> bool:
 
 async def reschedule_task(producer: Producer, task_id: str, scheduled_at: datetime) -> None:
     path, time = f"tasks/{_checks.task_id(task_id)}", _checks.time("scheduled_at", scheduled_at)
-    call = Call(path, {"scheduledAt": time}, _task, "PATCH")
-    try:
-        await producer.repeat(call)
-    except SpoolError as failure:
-        # The task may have started because a try whose response was lost has made it due.
-        if call.in_doubt and failure.code == "task_not_enqueued":
-            with suppress(SpoolError):
-                task = await producer.repeat(Call(path, None, _task, "GET"))
-                if task.time("scheduledAt") == datetime.fromisoformat(time):
-                    return
-        raise
+    await producer.repeat(Call(path, {"scheduledAt": time}, _task, "PATCH", new_key()))
 
 
 async def restart_dead_task(producer: Producer, task_id: str) -> str:
@@ -132,7 +121,8 @@ def any_call(
     for name, value in given.items():
         if not re.fullmatch(r"[A-Za-z0-9-]+:[!-~]([ -~]*[!-~])?", f"{name}:{value}"):
             raise ValueError(f"The header {name!r} is empty, or has an invalid character.")
-    is_conditional = "If-Match" in given or "If-None-Match" in given
+    if method in ("PUT", "PATCH", "DELETE"):
+        given = new_key() | given
     return Call(
         path,
         None if body is None else Raw(JsonCodec().encode(body)),
@@ -140,31 +130,23 @@ def any_call(
         method,
         given,
         read_text=str,
-        repeatable=method in ("GET", "DELETE")
-        or (method == "PUT" and not is_conditional)
-        or "Idempotency-Key" in given,
+        repeatable=method == "GET" or "Idempotency-Key" in given,
     )
 
 
 async def request[T](producer: Producer, call: Call[object], response_type: type[T] | None) -> T:
-    try:
-        response = await producer.repeat(call)
-    except SpoolError as failure:
-        if not (call.method == "DELETE" and call.in_doubt and failure.code.endswith("not_found")):
-            raise
-        response = {}
+    response = await producer.repeat(call)
     value = JsonCodec().decode(write_parsed(response), response_type or object)
     return cast(T, value if response_type else with_floats(value))
 
 
 async def _delete(producer: Producer, path: str, missing: str) -> bool:
-    call = Call(path, None, lambda _: True, "DELETE")
     try:
-        return await producer.repeat(call)
+        return await producer.repeat(Call(path, None, lambda _: True, "DELETE", new_key()))
     except SpoolError as failure:
         if failure.code != missing:
             raise
-        return call.in_doubt
+        return False
 
 
 def _task(response: Fields) -> Fields:

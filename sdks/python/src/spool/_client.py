@@ -207,9 +207,9 @@ class Client(BaseClient):
     ) -> T:
         """Calls any route, such as `/v1/queues/orders/pause`.
 
-        Returns the JSON of the response, or the text of an export. The codec is not used. A POST,
-        a PATCH or a conditional PUT that may have taken effect is repeated only if it has the
-        header `Idempotency-Key`.
+        Returns the JSON of the response, or the text of an export. The codec is not used. A POST
+        that may have taken effect is repeated only if you pass the header `Idempotency-Key`. Other
+        changes get that header by themselves.
 
         The routes of workers, sessions and tests ignore that header. Encode each value in the path
         with `urllib.parse.quote(value, safe="")`.

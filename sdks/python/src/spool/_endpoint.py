@@ -8,6 +8,7 @@ import ssl
 import urllib.request
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
+from uuid import uuid4
 
 import httpx
 
@@ -33,9 +34,12 @@ class Call[T]:
     read_text: Callable[[str], T] | None = None
     """For a response that is not JSON, such as an export."""
     repeatable: bool = True
-    """Whether the call may be sent again while it is in doubt."""
-    in_doubt: bool = False
-    """Set once a failed try may have taken effect."""
+    """Whether the call may be sent again after a try that may have taken effect."""
+
+
+def new_key() -> dict[str, str]:
+    """The header that makes a change safe to repeat."""
+    return {"Idempotency-Key": str(uuid4())}
 
 
 class Endpoint:

@@ -4,12 +4,11 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from time import monotonic
 from typing import cast
-from uuid import uuid4
 
 from . import _checks
 from ._codec import Codec, JsonCodec
 from ._definition import DefinedTask, queue_of
-from ._endpoint import Call, may_have_taken_effect, pause_after, was_turned_away
+from ._endpoint import Call, may_have_taken_effect, new_key, pause_after, was_turned_away
 from ._errors import SpoolError, TaskFailedError
 from ._json import Fields, present
 from ._new_task import NewTask, encode_task
@@ -165,7 +164,7 @@ class Producer:
                 f"queues/{_checks.queue(queue)}/{path}",
                 body,
                 read,
-                headers={"Idempotency-Key": str(uuid4())},
+                headers=new_key(),
                 takes_turns=True,
             )
         )
@@ -180,8 +179,8 @@ class Producer:
                     call, max(0.001, min(_TRY_SECONDS * tries, deadline - monotonic()))
                 )
             except SpoolError as failure:
-                call.in_doubt |= may_have_taken_effect(failure) and not was_turned_away(failure)
-                if call.in_doubt and not call.repeatable:
+                is_in_doubt = may_have_taken_effect(failure) and not was_turned_away(failure)
+                if is_in_doubt and not call.repeatable:
                     raise
                 pause = pause_after(tries, failure)
                 # A last try without time to finish would hide the cause behind a timeout.

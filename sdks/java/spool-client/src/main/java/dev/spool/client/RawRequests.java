@@ -69,18 +69,7 @@ final class RawRequests {
         retries.repeat(
             isSafe,
             !isSafe || route.contains("waitMs="),
-            (limitMs, mayBeDone) -> {
-              try {
-                return transport.sendForText(request, limitMs, answer -> checked(answer, type));
-              } catch (SpoolException e) {
-                if (mayBeDone
-                    && method.equals("DELETE")
-                    && (e.isNotFound() || e.code().equals("not_found"))) {
-                  return Optional.empty();
-                }
-                throw e;
-              }
-            });
+            limitMs -> transport.sendForText(request, limitMs, answer -> checked(answer, type)));
     return type == Void.class ? null : text.map(answer -> decode(answer, type)).orElse(null);
   }
 

@@ -2,7 +2,6 @@ package dev.spool.client;
 
 import static java.util.Objects.requireNonNull;
 
-import java.net.http.HttpRequest;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -105,12 +103,7 @@ final class RemoteClient extends SpoolClient {
   @Override
   public void rescheduleTask(String id, Instant scheduledAt) {
     var body = new Json().put("scheduledAt", Checks.time("scheduledAt", scheduledAt));
-    // A task that the first try has made due can run before the second try.
-    retries.change(
-        transport.request("PATCH", "tasks/" + Checks.taskId(id), body),
-        refusal ->
-            (refusal.code().equals("task_not_enqueued") || refusal.isNotFound())
-                && !scheduledAt.isAfter(Instant.now()));
+    retries.change(transport.request("PATCH", "tasks/" + Checks.taskId(id), body), task -> task);
   }
 
   @Override
@@ -165,12 +158,12 @@ final class RemoteClient extends SpoolClient {
 
   @Override
   Enqueued store(String queue, Json task) {
-    return retries.send(idempotent("queues/" + queue + "/tasks", task), Enqueued::new);
+    return retries.change(transport.post("queues/" + queue + "/tasks", task), Enqueued::new);
   }
 
   @Override
   <T> T storeBatch(String queue, Json batch, Function<Json, T> reader) {
-    return retries.send(idempotent("queues/" + queue + "/tasks/batch", batch), reader);
+    return retries.change(transport.post("queues/" + queue + "/tasks/batch", batch), reader);
   }
 
   @Override
@@ -218,14 +211,9 @@ final class RemoteClient extends SpoolClient {
         outage);
   }
 
-  private HttpRequest.Builder idempotent(String path, Json body) {
-    return transport.post(path, body).header("Idempotency-Key", UUID.randomUUID().toString());
-  }
-
   private boolean delete(String path) {
     try {
-      retries.change(transport.get(path).DELETE(), SpoolException::isNotFound);
-      return true;
+      return retries.change(transport.get(path).DELETE(), response -> true);
     } catch (SpoolException e) {
       if (e.isNotFound()) {
         return false;
