@@ -40,10 +40,10 @@ const earlierOf = <To extends Time>(to: To | undefined, end: string): To | strin
 /** Limits a request to the tasks or threads that its preview showed. */
 export const asPreviewed = <Request extends { readonly filter: { readonly to?: Time | undefined } }>(
   request: Request,
-  { takenAt, eligible }: OperationPreview,
+  { takenAt, eligible, lastId }: OperationPreview,
 ) => {
   const filter = { ...request.filter, to: earlierOf(request.filter.to, takenAt) };
-  return { ...request, filter, maxCount: eligible, previewedAt: takenAt };
+  return { ...request, filter, maxCount: eligible, previewedAt: takenAt, lastId };
 };
 
 interface DeadTaskList {
@@ -71,7 +71,7 @@ export const describeExcess = (action: OperationAction, maxCount: number): strin
 
 const issuesOfProblem = problem.pick({ code: true, errors: true });
 
-const previewPaths = new Set(['/maxCount', '/previewedAt']);
+const previewPaths = new Set(['/maxCount', '/previewedAt', '/lastId']);
 
 /** Creates an operation. If it would select more than its preview showed, nothing changes, and it resolves to the reason. */
 export const createConfirmed = async <Request extends Planned, Created>(

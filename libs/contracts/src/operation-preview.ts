@@ -69,6 +69,7 @@ export const ineligibility = z.object({
 export const operationPreview = z.object({
   action: operationAction,
   takenAt: timestampOut,
+  lastId: z.string().optional().describe('With `first`: the last of those tasks.'),
   total: count,
   eligible: count.describe('How many tasks or threads the operation would change, including `mayReturn`.'),
   mayReturn: count

@@ -237,6 +237,11 @@ export const operationRequest = z
       .describe(
         'Send `takenAt` of the preview. Spool refuses the operation if another operation has worked on one of its tasks since then. A move, a restore or an undo brings in tasks that `filter.to` does not keep out.',
       ),
+    lastId: taskId
+      .optional()
+      .describe(
+        'With `first`, send `lastId` of the preview. Spool refuses the operation if other tasks have moved up.',
+      ),
     dryRun: z.boolean().default(false),
     reason: z.string().max(limits.reasonCharacters).optional(),
   })

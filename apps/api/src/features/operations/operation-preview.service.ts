@@ -81,6 +81,7 @@ export class OperationPreviewService {
       const totals = {
         action,
         takenAt: isoTime(nowMs),
+        lastId: first === undefined ? undefined : selection.ids?.at(-1),
         ...toTotals(action, await withFinalTasks(sql, possible, finalTasks), superseded),
         mayReturn: sumOf(possible, 'count') - selected || undefined,
         pendingIn: hasExcluded

@@ -296,14 +296,17 @@ const toParametersResponse = ({
   ...(until === undefined ? {} : { until: isoTime(until) }),
 });
 
+/** The refusal of an operation that would do more than its preview showed. */
+const outdated = (path: string, message: string): SpoolError =>
+  new SpoolError('conflict', message, { errors: [{ path, message }] });
+
 /**
  * Throws `conflict` if the operation covers more than `maxCount` tasks or threads, which rolls back its creation (R25).
  * `total` must be the size of the stored selection, because any earlier count can be out of date.
  */
 const checkCount = ({ action, maxCount }: OperationRequest, total: number): void => {
   if (maxCount === undefined || total <= maxCount) return;
-  const message = `${describeExcess(action, maxCount)} Preview the operation again.`;
-  throw new SpoolError('conflict', message, { errors: [{ path: '/maxCount', message }] });
+  throw outdated('/maxCount', `${describeExcess(action, maxCount)} Preview the operation again.`);
 };
 
 /** Throws `conflict` if another operation may have brought tasks into the stored selection since its preview (R25). */
@@ -311,7 +314,7 @@ const checkUnchangedSince = async (sql: Sql, id: string, previewedAtMs: number):
   if (!(await sharesTasksSince(sql, id, previewedAtMs))) return;
   const message =
     'Another operation has worked on some of these tasks since the preview. Nothing was changed. Pause that operation if it still runs, and preview this one again.';
-  throw new SpoolError('conflict', message, { errors: [{ path: '/previewedAt', message }] });
+  throw outdated('/previewedAt', message);
 };
 
 const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext): Promise<Operation> => {
@@ -325,7 +328,19 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
   const selection = await selectionOf(sql, request, caller);
   const createdAtMs = await readClock(sql);
   const { action, filter, reason = null, ratePerSecond = null, canary = null, ...rest } = request;
-  const { dryRun: _dryRun, searchedIds: _searchedIds, maxCount = Infinity, previewedAt, ...given } = rest;
+  const {
+    dryRun: _dryRun,
+    searchedIds: _searchedIds,
+    maxCount = Infinity,
+    previewedAt,
+    lastId,
+    ...given
+  } = rest;
+  if (lastId !== undefined && lastId !== selection.ids?.at(-1))
+    throw outdated(
+      '/lastId',
+      'Other tasks are the first ones now. Nothing was changed. Preview the operation again.',
+    );
   // Side effects and left-out tasks are stored with the parameters, so that the responses and the audit entry show them.
   const parameters = {
     ...given,

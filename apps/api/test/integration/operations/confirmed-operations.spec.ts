@@ -279,3 +279,15 @@ describe('An operation with previewedAt (R25)', () => {
     },
   );
 });
+
+it('R25 A restart of the first tasks is refused if others have moved up since its preview', async () => {
+  const queue = await here.makeQueue();
+  const [earliest] = await makeDead(here, queue, repeat(4));
+  const request = { action: 'restart', filter: { queue }, first: 2 };
+  const outdated = asPreviewed(request, await operations.preview(request));
+  await here.restart({ ids: [earliest] });
+
+  expect(await post(outdated)).toMatchObject({ status: 409, body: { errors: [{ path: '/lastId' }] } });
+  const current = asPreviewed(request, await operations.preview(request));
+  expect(await operations.run(current)).toMatchObject({ done: 2 });
+});

@@ -161,6 +161,7 @@ const createAsPreviewed = async (
     ...(options.yes === true && {
       maxCount: maxCountOf(request, preview.eligible, options),
       previewedAt: undefined,
+      lastId: undefined,
     }),
     ratePerSecond: options.rate,
     canary: options.canary,
