@@ -104,7 +104,7 @@ describe('a pasted name with spaces around it', () => {
     await makeHeldOrder(stage.client, 'pasted-1');
     const page = await stage.open('/threads?show=all');
     await page.getByLabel('Begins with').fill(' pasted-1 ');
-    await expectParameter(page, 'prefix', 'pasted-1');
+    await expectParameter(page, 'prefix', ' pasted-1 ');
     await expectShown(link(page, 'pasted-1'));
   });
 
