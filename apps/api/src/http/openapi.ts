@@ -109,12 +109,16 @@ const namesWhere = (conditions: Readonly<Record<string, boolean | undefined>>): 
 
 const isVersionedWrite = (route: Route): boolean => route.isVersioned === true && route.method !== 'GET';
 
-/** The body of the PUT that has the same path as this PATCH. */
+const isMerged = ({ method, path }: Route): boolean => method === 'PATCH' || path.endsWith('/declaration');
+
+/** The body of the PUT into which this PATCH or declaration is merged. */
 const wholeBodyOf = (route: Route): Route['body'] =>
-  catalogue.find(([, { path, method }]) => path === route.path && method === 'PUT')?.[1].body;
+  catalogue.find(
+    ([, { path, method }]) => path === route.path.replace('/declaration', '') && method === 'PUT',
+  )?.[1].body;
 
 const takesJsonMember = (route: Route): boolean => {
-  const body = (route.method === 'PATCH' ? wholeBodyOf(route) : undefined) ?? route.body;
+  const body = (isMerged(route) ? wholeBodyOf(route) : undefined) ?? route.body;
   const described = body === undefined ? '' : JSON.stringify(describeSchema(body, 'input'));
   return [...jsonMembers].some((name) => described.includes(`"${name}":{`));
 };
@@ -226,10 +230,9 @@ const problemResponses = (schemas: SchemaComponents): Section => {
 const requestBodyOf = (name: string, route: Route, schemas: SchemaComponents): Section | undefined => {
   if (route.body === undefined) return undefined;
   const place = { direction: 'input', parent: capitalized(name), member: 'input' } as const;
-  const forms =
-    route.method === 'PATCH'
-      ? describePatch(route.body, wholeBodyOf(route))
-      : { 'application/json': describeSchema(route.body, 'input') };
+  const forms = isMerged(route)
+    ? describePatch(route.body, wholeBodyOf(route))
+    : { 'application/json': describeSchema(route.body, 'input') };
   const content = Object.entries(forms).map(
     ([type, form]) =>
       [type, { schema: schemas.add(form, place), example: exampleBodies.get(route) }] as const,

@@ -82,11 +82,11 @@ export interface AuditContext {
   readonly idempotency?: Idempotency;
 }
 
-/** The audit log records every change by an operator, and every call that needs `operate` or `admin`. */
+/** The audit log records every change by an operator, and every change that producers and workers may not make. */
 const isAudited = ({ permission }: ChangingRoute, { actor }: Caller): boolean =>
   actor.type === 'operator' ||
   typeof permission === 'string' ||
-  permission.some((one) => one === 'operate' || one === 'admin');
+  permission.some((one) => one !== 'enqueue' && one !== 'work');
 
 /** The audit context of a caller's request. */
 export const auditContextOf = (

@@ -43,6 +43,8 @@ const make = (caller: Call, name: string, { params = {}, body, as = caller }: Pr
 /** Whether a route is audited for every caller. A handler's pause needs only "work", but it stops a customer. */
 const isAdministrative = (name: string): boolean => {
   if (name === 'pauseLimitKeyOfTask') return true;
+  // A declaration needs "admin" unless it is a dry run.
+  if (name === 'declareQueue' || name === 'declareSchedule') return true;
   const { permission } = routeNamed(name);
   return typeof permission === 'string' || permission.some((one) => one === 'operate' || one === 'admin');
 };

@@ -344,7 +344,14 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
   deleteOperator: { params: { id: '999999' } },
   listActivity: { query: { queue: 'orders', ...paged } },
   listAudit: {
-    query: { actor: 'operator:admin', action: 'queue.put', target: 'queue:orders', ...span, ...paged },
+    query: {
+      actor: 'operator:admin',
+      action: 'queue.put',
+      actions: 'queue.put,queue.patch',
+      target: 'queue:orders',
+      ...span,
+      ...paged,
+    },
   },
   listProblems: { query: { queue: 'orders', queues: 'orders', subjectType: 'queue', subjectId: 'orders' } },
   listRecentErrors: { query: { queue: 'orders' } },

@@ -156,7 +156,7 @@ export class QueuesService {
       if (compared.outcome === 'unchanged') return compared;
       await urlCheck;
       const action = current && patch ? 'queue.patch' : 'queue.put';
-      await this.store(sql, { name, queues, given, patch, audit: { ...audit, action, isAudited: true } });
+      await this.store(sql, { name, queues, given, patch, audit: { ...audit, action } });
       return compared;
     });
     if (result.outcome !== 'unchanged') this.notifier.notifyPush();

@@ -187,13 +187,7 @@ export class SchedulesService {
       const queue = await lockVisibleQueue(sql, configuration, caller);
       requireCovered(found, caller);
       const action = patch ? 'schedule.patch' : 'schedule.put';
-      await this.store(sql, {
-        name,
-        before,
-        configuration,
-        queue,
-        audit: { ...audit, action, isAudited: true },
-      });
+      await this.store(sql, { name, before, configuration, queue, audit: { ...audit, action } });
       return result;
     });
   }
