@@ -179,6 +179,7 @@ const pages: Readonly<Record<string, readonly string[]>> = {
     'workers',
   ],
   '/tasks/{restarted}?tab=audit': [
+    'api-keys',
     'audit',
     'tasks/{restarted}',
     'tasks/{restarted}/chain',
@@ -209,7 +210,7 @@ const pages: Readonly<Record<string, readonly string[]>> = {
   '/operations': ['operations'],
   '/operations/{operation}': ['operations/{operation}', 'operations/{operation}/tasks'],
   '/operations/plan?action=cancel&queue=orders': ['operations'],
-  '/audit?open=1': ['audit'],
+  '/audit?open=1': ['api-keys', 'audit'],
   '/schedules': ['schedules'],
   '/schedules/nightly': ['problems', 'schedule-preview', 'schedules/nightly', 'schedules/nightly/runs'],
   '/settings': ['sessions'],

@@ -23,8 +23,9 @@ export const UnmatchedQueues = ({ text }: { readonly text: string }) => {
   return (
     unmatched.length > 0 && (
       <p className="form-note" role="note">
-        No queue matches <IsolatedText text={unmatched.join(' or ')} /> yet. Check the spelling and the
-        capitals.
+        <IsolatedText
+          text={`No queue matches ${unmatched.join(' or ')} yet. Check the spelling and the capitals.`}
+        />
       </p>
     )
   );
