@@ -34,7 +34,7 @@ class Memory:
     def __init__(self) -> None:
         self.entries: dict[str, Entry] = {}
         self.max_attempts: dict[str, int] = {}
-        self._configurations: dict[str, dict[str, object]] = {}
+        self._schedules: set[str] = set()
         self.pauses: dict[tuple[str, str | None], float] = {}
         """When the pause of a queue's limit key ends."""
         self._ids = itertools.count(1)
@@ -49,17 +49,16 @@ class Memory:
                 tasks = [self.store(queue, task) for task in body.get("tasks", list)]
                 final = body.child("join").find("task", dict)
                 return {"tasks": tasks, "join": final and self.store(queue, final)}
-            case "PUT", "queues" | "schedules", name:
-                if body.members or path not in self._configurations:
-                    self._configurations[path] = body.members
-                return {"name": name}
-            case "GET", "queues" | "schedules", _:
-                return self._configurations[path]
-            case "DELETE", "schedules", _:
-                if self._configurations.pop(path, None) is None:
+            case "PUT", "queues" | "schedules" as kind, name, *_:
+                if kind == "schedules":
+                    self._schedules.add(name)
+                return {"name": name, "outcome": "changed"}
+            case "DELETE", "schedules", name:
+                if name not in self._schedules:
                     raise SpoolError(
                         "schedule_not_found", "The fake has no such schedule.", status=404
                     )
+                self._schedules.remove(name)
                 return {}
             case "GET", "tasks":
                 return {"items": self._find(dict(parse_qsl(query, keep_blank_values=True)))}
