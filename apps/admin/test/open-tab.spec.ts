@@ -69,20 +69,26 @@ describe('A gateway whose own sign-in has ended', () => {
   it.each([
     ['another host', (gateway) => ({ status: 302, headers: { location: gateway } })],
     ['its own page', () => ({ status: 200, contentType: 'text/html', body: '<h1>Sign in</h1>' })],
-  ])('makes the console suggest a reload if it sends a call to %s', async (_, responseOf) => {
-    const gateway = await startHttpServer(({ response }) => response.end('Sign in'));
-    const page = await openForm();
-    await page.route('**/v1/queues/half-written', (route) => route.fulfill(responseOf(gateway.url)));
-    await page.keyboard.press('Enter');
+  ])(
+    'leaves a change open until the sign-in is renewed, if it sends the call to %s',
+    async (_, responseOf) => {
+      const gateway = await startHttpServer(({ response }) => response.end('Sign in'));
+      const page = await openForm();
+      await page.route('**/v1/queues/half-written', (route) => route.fulfill(responseOf(gateway.url)));
+      await page.keyboard.press('Enter');
 
-    await expectShown(page.getByText('If your sign-in at a gateway has ended, reload the page.'));
-    // The browser logs the redirect that the content security policy has refused.
-    expect(
-      stage.tab.faults
-        .splice(0)
-        .filter((fault) => !fault.includes(gateway.url) && !fault.startsWith('The policy blocked')),
-    ).toEqual([]);
-    await nameField(page).fill('');
-    gateway.close();
-  });
+      await expectShown(page.getByText('If your sign-in at a gateway has ended, renew it in another tab.'));
+      // The browser logs the redirect that the content security policy has refused.
+      expect(
+        stage.tab.faults
+          .splice(0)
+          .filter((fault) => !fault.includes(gateway.url) && !fault.startsWith('The policy blocked')),
+      ).toEqual([]);
+      await page.unrouteAll();
+      await page.locator('form').getByRole('button', { name: 'Send again' }).click();
+      await expectShown(page.getByText('Created half-written'));
+      await stage.client.queues.delete('half-written');
+      gateway.close();
+    },
+  );
 });

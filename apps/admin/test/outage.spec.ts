@@ -91,15 +91,17 @@ describe('tasks in backoff', () => {
 
     await page.getByLabel(`Select ${pay}`).check();
     await page.getByRole('toolbar').getByRole('button', { name: 'Retry now' }).click();
+    await button(page, 'Retry 2 tasks now').click();
 
-    await expectShown(toast(page, '2 tasks are due now'));
+    await expectShown(page.getByText('2 tasks are made due.'));
     expect(await runAll('listed')).toEqual(['create', 'pay']);
   });
 
-  it('are retried from a task behind the head, wait again after Undo, and are retried from their thread', async () => {
-    const [create] = await makeBackoff('single');
-    const page = await stage.open(`/tasks/${create}`);
-    await button(page, 'Retry now').click();
+  it('are retried from a selection, wait again after Undo, and are retried from their thread', async () => {
+    const [create, pay] = await makeBackoff('single');
+    const page = await stage.open('/tasks?q=queue:single');
+    for (const id of [create, pay]) await page.getByLabel(`Select ${id}`).check();
+    await page.getByRole('toolbar').getByRole('button', { name: 'Retry now' }).click();
     await toast(page, '2 tasks are due now').getByRole('button', { name: 'Undo' }).click();
     await expectShown(toast(page, '2 tasks wait as before'));
     expect(await runAll('single')).toEqual([]);
