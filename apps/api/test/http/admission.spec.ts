@@ -160,7 +160,7 @@ describe('A replica whose connections are all in use', () => {
   const beginSlowBatch = async (queue: string): Promise<() => Promise<unknown>> => {
     const transactions = new FrozenTransactions(small);
     const batch = [1, 2].map((payload) => newTask.parse({ payload }));
-    const enqueued = enqueueServiceOver(transactions).enqueue(queue, batch, testAuditContext(), null);
+    const enqueued = enqueueServiceOver(transactions).enqueue(queue, batch, testAuditContext());
     await transactions.freeze.received;
     return () => {
       transactions.thaw.send();

@@ -129,7 +129,7 @@ beforeEach(async () => {
 
 const enqueue = async (tasks: readonly Partial<NewTaskInput>[], queue = 'orders'): Promise<string[]> => {
   const given = tasks.map((task) => newTask.parse({ payload: null, ...task }));
-  return (await service.enqueues.enqueue(queue, given, audit, null)).map(({ id }) => id);
+  return (await service.enqueues.enqueue(queue, given, audit)).map(({ id }) => id);
 };
 
 const dequeue = (max: number, queue = 'orders') =>
@@ -156,7 +156,6 @@ const beginOperation = (action: 'restart' | 'delete', ids: readonly string[]) =>
   service.operations.create(
     operationRequest.parse({ action, filter: { ids: [...ids] } }),
     audit,
-    null,
     service.database,
   );
 
@@ -169,7 +168,6 @@ const doAndUndo = async (request: object): Promise<void> => {
   const { id, total } = await service.operations.create(
     operationRequest.parse(request),
     audit,
-    null,
     service.database,
   );
   expect(await step(id)).toEqual({ done: total, failed: 0 });
@@ -190,9 +188,9 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
       const tasks = [newTask.parse({ payload: null, threadId: 'a' })];
       await Promise.all(
         ['d', 'c', 'b', 'a', 'b'].map((digit) =>
-          service.enqueues.enqueue('orders', tasks, audit, {
-            digest: digit.repeat(32),
-            secret: Buffer.alloc(32),
+          service.enqueues.enqueue('orders', tasks, {
+            ...audit,
+            idempotency: { digest: digit.repeat(32), secret: Buffer.alloc(32) },
           }),
         ),
       );
@@ -427,7 +425,6 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
           await service.operations.create(
             operationRequest.parse({ action: 'drop', filter: {}, maxCount: 100 }),
             audit,
-            null,
             service.database,
           )
         ).id,
@@ -435,9 +432,9 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
       await enqueue([{ threadId: 'stopped' }], 'stopping');
       await failForGood(1, 'stopping');
       const batch = newTaskBatch.parse({ tasks: [{ payload: 1 }], join: { task: { payload: 1 } } });
-      await service.enqueues.enqueueBatch('orders', { ...batch, audit, idempotency: null });
+      await service.enqueues.enqueueBatch('orders', { ...batch, audit });
       const erasure = operationRequest.parse({ action: 'erase', filter: {}, maxCount: 1_000 });
-      await step((await service.operations.create(erasure, audit, null, service.database)).id);
+      await step((await service.operations.create(erasure, audit, service.database)).id);
     },
     'operations',
     'queues',
@@ -459,7 +456,7 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
         const specs = [{ everyMs: 1_000 }];
         const configuration = scheduleConfiguration.parse({ queue: 'orders', task, specs, overlap });
         await service.schedules.put(name, configuration, precondition, audit);
-        await service.scheduleRuns.trigger(name, audit, null);
+        await service.scheduleRuns.trigger(name, audit);
       }
       await until('the times of schedules', async () => (await service.runSchedules.run()) > 1);
       await service.schedules.delete('a', audit);
@@ -479,7 +476,7 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
         ],
         join: { task: { payload: 1, threadId: 'b', queue: 'copies' }, waitForDead: true },
       });
-      const batch = await service.enqueues.enqueueBatch('orders', { tasks, join, audit, idempotency: null });
+      const batch = await service.enqueues.enqueueBatch('orders', { tasks, join, audit });
       const [, dead = '', cancelled = ''] = batch.tasks.map(({ id }) => id);
       await doAndUndo({ action: 'cancel', filter: { ids: [cancelled] } });
       const followUps = [

@@ -44,7 +44,7 @@ describe('Merged enqueues', () => {
     const tasks = [newTask.parse({ payload: null, ...given })];
     return (
       await Promise.all(
-        Array.from({ length: count }, () => service.enqueue(queue, tasks, testAuditContext(), null)),
+        Array.from({ length: count }, () => service.enqueue(queue, tasks, testAuditContext())),
       )
     ).flat();
   };

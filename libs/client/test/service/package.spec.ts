@@ -167,10 +167,10 @@ const play = async (spoolClient: SpoolClient, queue: string, configuration: Para
     );
   for (const payload of ['once', 'once', 'twice'])
     await note(tasks.enqueue(queue, at(payload, 9_000), { headers: { 'idempotency-key': queue } }));
-  const once = { headers: { 'idempotency-key': `${queue}-pause` } };
-  await queues.pause(queue, {}, once);
+  const keyed = { headers: { 'idempotency-key': `${queue}-pause` } };
+  await queues.pause(queue, {}, keyed);
   await queues.resume(queue);
-  await queues.pause(queue, {}, once);
+  await queues.pause(queue, {}, keyed);
   await take();
   await queues.pause(queue);
   await take();

@@ -90,7 +90,7 @@ describe('A transaction that stalls', () => {
 
     const frozen = new FrozenTransactions(spool);
     const earlierTask = newTask.parse({ threadId, scheduledAt: '2001-01-01T00:00:00Z', payload: null });
-    const enqueuing = enqueueServiceOver(frozen).enqueue(queue, [earlierTask], testAuditContext(), null);
+    const enqueuing = enqueueServiceOver(frozen).enqueue(queue, [earlierTask], testAuditContext());
     await frozen.freeze.received;
     const witness = await holdOpen(spool, 'SELECT 1', []);
     const completing = here.complete([held]);

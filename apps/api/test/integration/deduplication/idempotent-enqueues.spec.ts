@@ -33,18 +33,18 @@ const sha256 = (text: string): Buffer => createHash('sha256').update(text).diges
 const callOf = (queue: string, [key, given]: Keyed) => {
   const task = newTask.parse({ payload: key, ...given });
   const digest = sha256(`${queue} ${key}`).toString('hex', 0, 16);
-  const idempotency = key === null ? null : { digest, secret: sha256(JSON.stringify([key, task])) };
-  return { queueName: queue, tasks: [task], audit, idempotency };
+  const idempotency = key === null ? undefined : { digest, secret: sha256(JSON.stringify([key, task])) };
+  return { queueName: queue, tasks: [task], audit: { ...audit, idempotency } };
 };
 
 /** Makes calls in one turn, so that all but the first two share a transaction. Returns each task or code. */
 const together = (queue: string, calls: readonly Keyed[], { app }: SpoolApplication = faulty().application) =>
   Promise.all(
     calls.map((call) => {
-      const { tasks, idempotency } = callOf(queue, call);
+      const { tasks, audit: context } = callOf(queue, call);
       return app
         .get(EnqueueService)
-        .enqueue(queue, tasks, audit, idempotency)
+        .enqueue(queue, tasks, context)
         .then(
           ([enqueued]) => JSON.parse(writeJson(enqueued)),
           ({ code }) => code,
@@ -111,7 +111,7 @@ describe('Enqueues with an Idempotency-Key that share a transaction', () => {
     const call: Keyed = ['a', { tags: ['vip'] }];
     const [first] = await together(queue, [call]);
     expect(JSON.stringify(await together(queue, [call]))).toBe(JSON.stringify([first]));
-    const { digest, secret } = callOf(queue, call).idempotency;
+    const { digest, secret } = callOf(queue, call).audit.idempotency;
     const [{ result }] = await readRows(
       spool,
       'SELECT result FROM idempotency_keys WHERE digest = UNHEX(?)',

@@ -95,7 +95,7 @@ describe('A queue with maxLive (L8)', () => {
     const outcomes = ['key', undefined, undefined].map((dedupKey) =>
       app
         .get(EnqueueService)
-        .enqueue(queue, [newTask.parse({ payload: 'same', dedupKey })], testAuditContext(), null)
+        .enqueue(queue, [newTask.parse({ payload: 'same', dedupKey })], testAuditContext())
         .then(
           ([task]) => (task.deduplicated ? 'duplicate' : 'new'),
           ({ code }) => code,
@@ -118,9 +118,9 @@ describe('A queue with maxLive (L8)', () => {
       ['a', 'b', 'c', 'o', 'c', 'b', undefined].map((dedupKey, index) =>
         app
           .get(EnqueueService)
-          .enqueue(queue, [newTask.parse({ payload: null, dedupKey })], audit, {
-            digest: String(index).repeat(32),
-            secret: Buffer.alloc(32),
+          .enqueue(queue, [newTask.parse({ payload: null, dedupKey })], {
+            ...audit,
+            idempotency: { digest: String(index).repeat(32), secret: Buffer.alloc(32) },
           })
           .then(
             ([task]) => (task.deduplicated ? 'duplicate' : 'new'),

@@ -44,10 +44,10 @@ const codeOf = ({ code }) => code;
 /** The services are called in one turn, since requests over HTTP need not arrive together. */
 const enqueue = (queue, given = {}, { key = null, context = audit } = {}) => {
   const secret = createHash('sha256').update(`${queue} ${key}`).digest();
-  const idempotency = key === null ? null : { digest: secret.toString('hex', 0, 16), secret };
+  const idempotency = key === null ? undefined : { digest: secret.toString('hex', 0, 16), secret };
   return spool.application.app
     .get(EnqueueService)
-    .enqueue(queue, [newTask.parse({ payload: queue, ...given })], context, idempotency)
+    .enqueue(queue, [newTask.parse({ payload: queue, ...given })], { ...context, idempotency })
     .then(([task]) => task, codeOf);
 };
 
