@@ -2,7 +2,9 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
+import { QueuesService } from '@spool/api/features/queues/queues.service.js';
+import { SchedulesService } from '@spool/api/features/schedules/schedules.service.js';
 import { forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { commandLine, commandLineOf } from './support/command-line.js';
 
@@ -260,4 +262,16 @@ describe('The check of spool apply', () => {
       expect(JSON.stringify(wrong).replaceAll('wrong', 'right')).toBe(JSON.stringify(right));
     }
   });
+});
+
+it('An unchanged file needs no comparison by the server, but a payload that differs gets one', async () => {
+  const file = (payload: string) =>
+    `queues: { quiet: { maxAttempts: 2 } }\nschedules:\n  quiet: { queue: quiet, task: { payload: { a: ${payload} } }, specs: [{ everyMs: 1h }] }`;
+  await apply(file('[]'), '--yes');
+  const declarations = [QueuesService, SchedulesService].map(({ prototype }) =>
+    jest.spyOn(prototype, 'declare'),
+  );
+  expect((await apply(file('[]'), '--dry-run')).stdout).toBe('0 changes would be applied.\n');
+  expect(declarations.flatMap(({ mock }) => mock.calls)).toEqual([]);
+  expect((await apply(file('null'), '--dry-run')).stdout).toBe('1 change would be applied.\n');
 });

@@ -1,4 +1,5 @@
 import {
+  compareQueue,
   type Queue,
   queueConfiguration,
   type QueueConfiguration,
@@ -91,6 +92,8 @@ export class QueueApply {
           `These stored headers are kept and still sent: ${kept.join(', ')}. To remove them, write headers: {}.`,
         ),
       );
+    // A queue that the file has exactly as Spool lists it needs no call.
+    if (present && compareQueue(configurationOf(present), wanted).outcome === 'unchanged') return [];
     const configuration = withShortRetention(wanted);
     const unknown = present === undefined ? [] : unknownOfQueue(present);
     const compare = () => check.compare(unknown, (query) => queues.declare(name, configuration, query));

@@ -11,6 +11,7 @@ import { issuesOfUnknown, unknownOfSchedule } from '../apply/later-settings.js';
 import {
   changedSettingsOf,
   hasRedactedValue,
+  isAsListed,
   isNoteIgnored,
   newSettingsOf,
   type WantedSchedule,
@@ -72,9 +73,13 @@ export class ScheduleApply {
     if (queue === undefined) return [];
     const configuration = withShortCatchUp(settings);
     const unknown = present === undefined ? [] : unknownOfSchedule(present);
-    const compare = () =>
-      this.check.compare(unknown, (query) => schedules.declare(name, configuration, query));
-    const shown = present ? changedSettingsOf(present, settings, await compare()) : newSettingsOf(settings);
+    const compare = async (listed: Schedule) =>
+      isAsListed(settings, listed)
+        ? []
+        : await this.check.compare(unknown, (query) => schedules.declare(name, configuration, query));
+    const shown = present
+      ? changedSettingsOf(present, settings, await compare(present))
+      : newSettingsOf(settings);
     if (shown.length === 0) {
       this.#warn(schedule, 'specs', present?.warnings);
       return [];

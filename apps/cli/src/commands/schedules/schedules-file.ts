@@ -1,15 +1,17 @@
 import {
   givenValue,
+  isSameExactJson,
   type Schedule,
   scheduleConfiguration,
   type ScheduleConfiguration,
   type ScheduleConfigurationInput,
   scheduleName,
   scheduleSettings,
+  settingChanges,
   splitUnknown,
   withShortCatchUp,
 } from '@spool/contracts';
-import { exactNumbersIn, parseExact, prepareTask } from '../../exact-numbers.js';
+import { exactNumbersIn, jsonOf, parseExact, prepareTask } from '../../exact-numbers.js';
 import type { ApplyFile, Entry } from '../apply/apply-file.js';
 import { exactSetting } from '../apply/apply-numbers.js';
 import { withoutDefaults, type SettingChange } from '../apply/changes.js';
@@ -55,6 +57,16 @@ export const settingsOf = (schedule: Schedule): ScheduleConfigurationInput => {
   const known = splitUnknown(scheduleConfiguration, schedule).known as ScheduleConfigurationInput;
   const { data } = scheduleConfiguration.safeParse({ ...known, task: prepareTask(known.task) });
   return data === undefined ? known : toInput(data);
+};
+
+/** Whether a file has a schedule exactly as Spool lists it. Such a schedule needs no call that compares it. */
+export const isAsListed = (wanted: ScheduleConfigurationInput, present: Schedule): boolean => {
+  const listed = settingsOf(present);
+  const { paused = listed.paused, note = listed.note } = wanted;
+  return (
+    settingChanges(listed, { ...wanted, paused, note }).length === 0 &&
+    isSameExactJson(jsonOf(listed.task.payload), jsonOf(wanted.task.payload))
+  );
 };
 
 const {
