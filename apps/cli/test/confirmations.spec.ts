@@ -150,6 +150,12 @@ describe('The hold of somebody else', () => {
     expect(await calls.deadTasks({ queue })).toHaveLength(2);
   });
 
+  it('differs from the holds that one key places at the same time', async () => {
+    const hold = () => cli.run(['threads', 'hold', 'twice', '--reason', 'deploy']);
+    const results = await Promise.all(repeat(6).map(hold));
+    expect(results.map(({ code }) => code)).toEqual([0, 0, 0, 0, 0, 0]);
+  });
+
   it('differs from the hold of a script, which it releases unasked on a terminal', async () => {
     const [stdin, stderr] = [0, 1].map(() => Object.assign(new PassThrough(), { isTTY: true }));
     await cli.run(['threads', 'hold', 'own', '--reason', 'deploy']);

@@ -163,12 +163,35 @@ const confirmEnd = async (
   else output.note(sentence);
 };
 
+/** Sends a change that ends only the hold that was seen, or one that the same key has placed since. */
+const endingOnly = async <Result>(
+  context: CommandContext,
+  readAgain: () => ReturnType<typeof readHold>,
+  seen: ThreadHold | null | undefined,
+  send: (heldAt: string | null | undefined) => Promise<Result>,
+): Promise<Result> => {
+  try {
+    return await send(seen && seen.heldAt);
+  } catch (error) {
+    const present =
+      error instanceof SpoolProblem && error.code === 'conflict' ? await readAgain() : undefined;
+    if (present === undefined || present?.heldAt === seen?.heldAt) throw error;
+    if (present !== null && present.heldBy !== context.callerName) throw error;
+    return await endingOnly(context, readAgain, present, send);
+  }
+};
+
 const holdThread = async (context: CommandContext, id: string, options: HoldOptions): Promise<void> => {
   const { client, output } = context;
   const { queue, reason, until } = options;
   const seen = await readHold(context, id, options);
   if (seen && seen.deadTaskId === undefined) await confirmEnd(context, 'replaces', seen, options);
-  const held = await client.threads.hold(id, { queue, reason, until, heldAt: seen && seen.heldAt });
+  const held = await endingOnly(
+    context,
+    () => readHold(context, id, options),
+    seen,
+    (heldAt) => client.threads.hold(id, { queue, reason, until, heldAt }),
+  );
   const { deadTaskId } = held.hold ?? {};
   await output.result(
     held,
@@ -182,7 +205,12 @@ const releaseThread = async (context: CommandContext, id: string, options: EndOp
   const { client, output } = context;
   const seen = await readHold(context, id, options);
   if (seen && seen.deadTaskId === undefined) await confirmEnd(context, 'ends', seen, options);
-  const released = await client.threads.release(id, { queue: options.queue, heldAt: seen && seen.heldAt });
+  const released = await endingOnly(
+    context,
+    () => readHold(context, id, options),
+    seen,
+    (heldAt) => client.threads.release(id, { queue: options.queue, heldAt }),
+  );
   if (seen !== null) return await output.result(released, `${id} is released.`);
   await output.result(released, `Nothing changed: ${id} was not held.`);
   for (const { queue } of await readHolds(context, id))
