@@ -70,7 +70,11 @@ export const applyDeclarations = async (
   if (Array.isArray(queues) || Array.isArray(schedules))
     throw new TypeError('Declare queues and schedules by name, such as { queues: { orders: {} } }.');
   const deadline = new Deadline(timeoutMs, signal);
-  const options = { ...rest, signal: deadline.signal };
+  // A declaration is safe to repeat, and one idempotency key cannot serve several requests.
+  const headers = Object.entries(rest.headers ?? {}).filter(
+    ([name]) => name.toLowerCase() !== 'idempotency-key',
+  );
+  const options = { ...rest, headers: Object.fromEntries(headers), signal: deadline.signal };
   const declare = async (subject: string, act: () => Promise<DeclarationResult>): Promise<void> => {
     const { outcome, changes } = await throughOutage(deadline, act).catch((error: unknown) => {
       throw naming(subject, error);

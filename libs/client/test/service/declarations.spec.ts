@@ -42,6 +42,12 @@ describe.each([
     expect([queue.version, schedule.version]).toEqual([2, 2]);
   });
 
+  it('take one idempotency key for all their requests', async () => {
+    const { client, name, declared } = setUp();
+    await client.declare(declared(), { headers: { 'Idempotency-Key': name } });
+    expect(await client.schedules.get(name)).toMatchObject({ queue: name });
+  });
+
   it('change what they name, and keep what an operator has set', async () => {
     const { client, name, declared } = setUp();
     await client.declare(declared());
