@@ -381,6 +381,7 @@ describe('The console', () => {
 
   it('keeps an edit while its operator signs in again in a new tab', async () => {
     await spool.call('PUT', '/v1/queues/edited', {});
+    provider.accounts.set('7', { name: 'ann', groups: ['owners'] });
     const page = await signInAs('7', '/queues/edited?enqueue=yes');
     await page.getByLabel('Payload').fill('"kept"');
     await page.context().clearCookies();
