@@ -1,6 +1,7 @@
 // @nightly It follows long paths in a browser.
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from '@jest/globals';
+import { limits } from '@spool/contracts';
 import { makeDead, OperationCalls, workOff } from '@spool/test-bed/support/operation-calls.js';
 import { hourMs, idsOf, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { rowsOf, setUpConsole, toast } from './support/console.js';
@@ -47,6 +48,31 @@ describe('A searched error', () => {
 
     await expectShown(page.getByText('4 tasks are deleted.'));
     expect(await calls.deadTasks({ queue })).toHaveLength(28);
+  });
+
+  it('stands for all its tasks if its note matches, and is not mixed with a part of another error', async () => {
+    const queue = await calls.makeQueue();
+    const fail = (count, message) => makeDead(calls, queue, repeat(count), { error: { message } });
+    await fail(5, 'The certificate has expired');
+    const [{ group }] = (await stage.client.deadTasks.groups({ queue })).items;
+    await stage.client.deadTasks.updateGroup(group, { status: 'open', note: 'JIRA-4711' });
+    await fail(1, 'No seats left in "JIRA-4711"');
+    await fail(2, 'No seats left in "globex"');
+    const page = await stage.open(`/dlq?queue=${queue}&q=JIRA-4711`);
+    await page.getByRole('link', { name: /^Restart all 5 of/ }).click();
+    await expectShown(button(page, 'Restart 5 tasks'));
+    await page.goBack();
+
+    const tick = (text) => rowsOf(page, 'Errors').filter({ hasText: text }).getByRole('checkbox');
+    await tick('certificate').check();
+    await tick('1 of 3').check();
+    for (const name of ['Restart…', 'Delete…', 'Export the selected errors'])
+      expect(await button(page.getByRole('toolbar'), name).isDisabled()).toBe(true);
+    await tick('1 of 3').uncheck();
+    await expectShown(page.getByRole('toolbar').getByText('1 error, 5 tasks'));
+    await button(page, 'Restart…').click();
+
+    await expectShown(button(page, 'Restart 5 tasks'));
   });
 });
 
@@ -220,3 +246,16 @@ it('The active threads offer no change of all threads', async () => {
   await button(page, 'Change all').hover();
   await expectShown(page.getByText('A bulk change cannot select the active threads.'));
 });
+
+it('A searched error has its count behind many newer deaths of another queue', async () => {
+  const [queue, flood] = [await calls.makeQueue(), await calls.makeQueue()];
+  for (const name of ['globex', 'initech'])
+    await makeDead(calls, queue, repeat(2), { error: { message: `No seats left in "${name}"` } });
+  for (let dead = 0; dead < limits.histogramTextTasks; dead += 100) await makeDead(calls, flood, repeat(100));
+
+  const page = await stage.open('/dlq?q=initech');
+
+  await expectShown(rowsOf(page, 'Errors').filter({ hasText: '2 of 4' }));
+  await page.getByRole('link', { name: /^Restart 2 of/ }).click();
+  await expectShown(button(page, 'Restart 2 tasks'));
+}, 120_000);

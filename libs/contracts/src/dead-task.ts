@@ -186,7 +186,7 @@ export const deadTaskGroup = z.object({
     .object({ count: z.int(), isExact: z.boolean() })
     .optional()
     .describe(
-      `How many of those tasks match \`q\`, if it searches more than queues. \`isExact\` is false if Spool stopped after the newest ${limits.histogramTextTasks} dead tasks.`,
+      'How many of those tasks match `q`. It is missing if `q` selects the whole group, by its queue or by its note. `isExact` is false if Spool has counted only the newest tasks.',
     ),
   threads: z.int().describe('How many threads have a task of the group in the dead letter queue.'),
   firstSeenAt: timestampOut,

@@ -12,6 +12,7 @@ import { readFronts } from '../../src/store/claim/lane-fronts.js';
 import { firstPosition, indexStart } from '../../src/store/claim/ready-index.js';
 import { readRanges } from '../../src/store/claim/ready-ranges.js';
 import { reportSlowQueues } from '../../src/store/bookmarks/slow-queues.js';
+import { countByGroup } from '../../src/store/dead-tasks/death-counts.js';
 import {
   deleteMissingCommit,
   readMissingCommits,
@@ -62,6 +63,18 @@ const sendAll = async (sql: Sql): Promise<void> => {
     };
     await readFronts(sql, [{ read: { skipsExpired: false, types }, ...front }]);
   }
+  const death = { id: '1', died_at: new Date(nowMs), error_group: Buffer.alloc(8, 1), count: 1 };
+  const search = {
+    queueIds: null,
+    threadKeys: null,
+    before: null,
+    texts: [{ field: 'word', text: 'acme' }],
+  } as const;
+  await countByGroup(
+    responding('rows', [death]),
+    { ...search, group: death.error_group.toString('hex') },
+    100,
+  );
   await reportSlowQueues(sql, new Map([[1, { readMs: 5 }]]));
   storeMissingCommit(sql, commit, nowMs);
   await readMissingCommits(sql);

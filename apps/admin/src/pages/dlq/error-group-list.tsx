@@ -33,7 +33,7 @@ const nameOf = (group: DeadTaskGroup): string => {
 
 /** The filter of a row's tasks. An error that was found only by its note has no matches, and leads to all its tasks. */
 const filterOf = ({ group, queue, matches }: DeadTaskGroup, search: DlqSearch) => ({
-  ...(matches?.count === 0 && matches.isExact ? {} : deadTaskFilterOf(search)),
+  ...(matches === undefined ? {} : deadTaskFilterOf(search)),
   group,
   queue,
 });
@@ -42,8 +42,7 @@ const RestartLink = ({ row, search }: { readonly row: DeadTaskGroup; readonly se
   const count = matchCountOf(row);
   const isAll = count === row.count;
   return (
-    useMayOpen()('/dlq/plan') &&
-    count > 0 && (
+    useMayOpen()('/dlq/plan') && (
       <Link
         to="/dlq/plan"
         search={{ action: 'restart', ...filterOf(row, search) }}
@@ -60,7 +59,7 @@ const DeadCount = ({ row }: { readonly row: DeadTaskGroup }) => {
   const isPart = count !== row.count;
   return (
     <>
-      <span className={count === 0 ? 'faint' : 'dead-count'}>
+      <span className="dead-count">
         {formatCount(count)}
         {isPart && row.matches?.isExact === false && '+'}
       </span>

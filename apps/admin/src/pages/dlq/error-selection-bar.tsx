@@ -36,13 +36,24 @@ export const ErrorSelectionBar = ({
   const navigate = useNavigate();
   const tooMany =
     errors.length > limits.filterValues ? `Select ${limits.filterValues} errors at most.` : null;
-  const disabledReason = useMissingPermission('operate') ?? tooMany;
+  // An error that was found by its note stands for all its tasks, so the filter must leave out the search.
+  const hasWhole = errors.some(({ matches }) => matches === undefined);
+  const isMixed = hasWhole && errors.some((error) => matchCountOf(error) < error.count);
+  const refusal =
+    tooMany ??
+    (isMixed
+      ? 'Select the errors that were found by their note separately. The search matches only some tasks of the others.'
+      : null);
+  const disabledReason = useMissingPermission('operate') ?? refusal;
   const count = errors.reduce((sum, error) => sum + matchCountOf(error), 0);
   const tasks = `${errors.some(({ matches }) => matches?.isExact === false) ? 'at least ' : ''}${counted(count, 'task')}`;
   useSelectionAnnouncement(errors.length, `${counted(errors.length, 'error')} with ${tasks}`);
   if (errors.length === 0) return null;
   const missesErrors = areAllTicked && hasMore;
-  const filter = { ...deadTaskFilterOf(search), group: errors.map(({ group }) => group).join(',') };
+  const filter = {
+    ...deadTaskFilterOf(hasWhole ? { queue: search.queue } : search),
+    group: errors.map(({ group }) => group).join(','),
+  };
   const plan = (action: 'restart' | 'delete') => ({
     disabledReason,
     onClick: () => void navigate({ to: '/dlq/plan', search: { action, ...filter } }),
@@ -55,13 +66,13 @@ export const ErrorSelectionBar = ({
       {missesErrors && <span>More errors match, and are not selected.</span>}
       {(missesErrors || tooMany !== null) && <SearchLink search={search} />}
       <ActionButton label="Restart…" variant="filled" {...plan('restart')} />
-      {tooMany === null ? (
+      {refusal === null ? (
         <ExportMenu name="Export the selected errors" search={filter} />
       ) : (
         <ActionButton
           label="Export"
           name="Export the selected errors"
-          disabledReason={tooMany}
+          disabledReason={refusal}
           onClick={() => undefined}
         />
       )}
