@@ -10,12 +10,12 @@ import { QueryClientProvider } from '@tanstack/react-query';
 import { RouterProvider } from '@tanstack/react-router';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { createQueryClient, onUnseenFailure } from './api/client.js';
+import { createQueryClient, onUnseenOutcome } from './api/client.js';
 import { LiveUpdatesContext, RefreshScheduler, Screen } from './api/live/live-updates.js';
 import { onPayloadWarning } from './api/payload-client.js';
 import { sessionEnd, sessionQuery } from './api/session.js';
 import { createAppRouter } from './app/router.js';
-import { showFailure } from './features/changes/toasts.js';
+import { showFailure, showSuccess } from './features/changes/toasts.js';
 import { Announcements } from './ui/announcements.js';
 import { addMissingBasePath } from './ui/base-path.js';
 import { hasEdits } from './ui/forms/unsaved-edits.js';
@@ -33,7 +33,10 @@ const queryClient = createQueryClient(() => {
 });
 const router = createAppRouter(queryClient);
 const scheduler = new RefreshScheduler(new Screen(queryClient));
-onUnseenFailure((error) => showFailure('Your change was not made', error));
+onUnseenOutcome({
+  showSuccess: () => showSuccess('Your change was made'),
+  showFailure: (error) => showFailure('Your change was not made', error),
+});
 onPayloadWarning((message) => showFailure('Check what Spool has stored', new Error(message)));
 
 const root = document.getElementById('root');

@@ -5,6 +5,7 @@ import type { AuditAction } from '@spool/contracts';
 import { makeOperator, operatorPassword, signIn, signInAdmin } from '@spool/test-bed/support/callers.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { passOn, startHttpProxy, type ProxiedCall } from '@spool/test-bed/support/http-servers.js';
+import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { makeDeadTask } from '@spool/test-bed/support/picture.js';
 import { setUpRecordingReceiver } from '@spool/test-bed/support/recording-receiver.js';
 import { forAllTests, freshName, setUpSibling } from '@spool/test-bed/support/spool.js';
@@ -179,6 +180,25 @@ const changes: Record<string, () => Promise<Change>> = {
     const click = () => button(page, 'Create key').click();
     return { page, click, done: 'Copy it now', count: audited('api-key.create') };
   },
+  'a rotation of an API key': async () => {
+    const { name } = await stage.client.apiKeys.create({
+      name: freshName('old'),
+      scopes: ['read'],
+      queues: ['*'],
+    });
+    const page = await open('/settings?part=keys');
+    const click = async () => {
+      await button(page, `Rotate ${name}`).click();
+      await inDialog(page, 'Rotate key').click();
+    };
+    return { page, click, done: 'Copy it now', count: audited('api-key.rotate') };
+  },
+  'a new operator': async () => {
+    const page = await open('/settings?part=operators&create=yes');
+    await page.getByLabel('Name').fill(freshName('eva'));
+    const click = () => button(page, 'Create operator').click();
+    return { page, click, done: 'Copy it now', count: audited('operator.create') };
+  },
   'a deletion': async () => {
     const { name } = await stage.client.apiKeys.create({
       name: freshName('old'),
@@ -288,6 +308,59 @@ describe.each(Object.entries(changes))('The lost answer to %s', (_, prepare) => 
     await sendAgain(change.page);
 
     await expectDoneOnce(change, before);
+  });
+});
+
+describe('After its page has been left', () => {
+  const leave = async (page: Page): Promise<void> => {
+    await page.evaluate("void __TSR_ROUTER__.navigate({ to: '/joins', ignoreBlocker: true })");
+    await expectShown(page.getByRole('heading', { name: 'Joins', level: 1 }));
+  };
+
+  it.each([
+    ['a new API key', 'Copy it now'],
+    ['a rotation of an API key', 'Copy it now'],
+    ['a new operator', 'Copy it now'],
+    ['a reset of a password', 'Copy it now'],
+    ['a rotation of a signing secret', 'Rotated the signing secret'],
+    ['a bulk restart', 'Started operation'],
+  ])('%s shows its result', async (name, done) => {
+    const change = await changes[name]();
+    const before = await change.count();
+    await clickInVain(change, answerLost(cut));
+    await leave(change.page);
+
+    await sendAgain(change.page);
+
+    await expectDoneOnce({ ...change, done }, before);
+  });
+
+  it('a bulk action shows its refusal', async () => {
+    const [queue, other] = [await newQueue(), await newQueue()];
+    await stage.client.tasks.enqueue(queue, { payload: 1 });
+    await stage.client.tasks.enqueue(other, { payload: 2 });
+    const page = await open(`/operations/plan?action=purge&queue=${other}`);
+    const click = () => button(page.getByRole('main'), /1 task$/).click();
+    await clickInVain({ page, click }, cut);
+    await leave(page);
+    await new OperationCalls(stage.spool.call).run({ action: 'move', filter: { queue }, toQueue: other });
+
+    await sendAgain(page);
+
+    await expectShown(toast(page, 'The operation was not started'));
+  });
+
+  it('a change without a message of its own is reported as made', async () => {
+    const [{ group }] = (await stage.client.deadTasks.groups({ queue: (await die()).queue })).items;
+    const page = await open(`/dlq?group=${group}`);
+    await button(page, /resolve/i).click();
+    const click = () => page.getByRole('dialog').locator('[type=submit]').click();
+    await clickInVain({ page, click }, answerLost(cut));
+    await leave(page);
+
+    await sendAgain(page);
+
+    await expectShown(toast(page, 'Your change was made'));
   });
 });
 

@@ -86,6 +86,8 @@ export const refreshAll = (queryClient: QueryClient): void =>
 interface ActionCallbacks<Data, Variables> extends MutateOptions<Data, Error, Variables> {
   readonly notify?: (data: Data) => void;
   readonly notifyFailure?: (error: Error) => void;
+  /** Reports the result in place of `onSuccess`, if the component has been unmounted. */
+  readonly notifyUnseen?: (data: Data) => void;
 }
 
 /** The reason of a change, if the operator gave one. */
@@ -104,16 +106,17 @@ export interface Action<Data, Variables> extends Omit<
   readonly runAsync: (variables: Variables) => Promise<Data>;
 }
 
-let showUnseenFailure = (_error: Error): void => undefined;
+let unseen = { showSuccess: (): void => undefined, showFailure: (_error: Error): void => undefined };
 
-/** Sets what shows the failure of an action whose form would have shown it, but has been closed. */
-export const onUnseenFailure = (listener: typeof showUnseenFailure): void => {
-  showUnseenFailure = listener;
+/** Sets what shows the outcome of an action whose form would have shown it, but has been closed. */
+export const onUnseenOutcome = (listeners: typeof unseen): void => {
+  unseen = listeners;
 };
 
 /** A mutation whose result is reported even when the component that started it is unmounted. */
 export const useAction = <Data, Variables = void>(
   options: UseMutationOptions<Data, Error, Variables>,
+  showUnseenSuccess?: () => void,
 ): Action<Data, Variables> => {
   const { mutate: _, mutateAsync, ...state } = useMutation(options);
   const sendOnce = useSendOnce();
@@ -125,16 +128,17 @@ export const useAction = <Data, Variables = void>(
   return {
     ...state,
     runAsync: (variables) => mutateAsync(variables),
-    run: (variables, { notify, notifyFailure, ...callbacks } = {}) =>
+    run: (variables, { notify, notifyFailure, notifyUnseen, ...callbacks } = {}) =>
       sendOnce(variables, () =>
         mutateAsync(variables, callbacks).then(
           (data) => {
+            if (!isMounted.current) (notifyUnseen ?? (notify ? undefined : showUnseenSuccess))?.(data);
             notify?.(data);
             return true;
           },
           (error: Error) => {
             if (notifyFailure !== undefined) notifyFailure(error);
-            else if (!isMounted.current) showUnseenFailure(error);
+            else if (!isMounted.current) unseen.showFailure(error);
             return false;
           },
         ),
@@ -145,5 +149,5 @@ export const useAction = <Data, Variables = void>(
 /** An action that changes data: it refreshes the screen when it ends. */
 export const useChange = <Data, Variables = void>(change: (variables: Variables) => Promise<Data>) => {
   const queryClient = useQueryClient();
-  return useAction({ mutationFn: change, onSettled: () => refreshAll(queryClient) });
+  return useAction({ mutationFn: change, onSettled: () => refreshAll(queryClient) }, unseen.showSuccess);
 };

@@ -2,6 +2,7 @@ import { Modal } from '@mantine/core';
 import { useLocation } from '@tanstack/react-router';
 import { Fragment, useEffect } from 'react';
 import { sessionEnd } from '../../api/session.js';
+import { SecretHost } from '../../features/changes/form-panel.js';
 import { useObservable } from '../../ui/observable.js';
 import { latestDialog, closeDialog, dismissDialog } from '../../ui/page/dialogs.js';
 import { visibleNode } from '../../ui/text/text.js';
@@ -24,4 +25,9 @@ const DialogOfPage = () => {
 };
 
 /** Shows a dialog apart from the button that opened it, because a live update can remove that button at any time. */
-export const DialogHost = () => <DialogOfPage key={useLocation({ select: subjectOf })} />;
+export const DialogHost = () => (
+  <Fragment key={useLocation({ select: subjectOf })}>
+    <DialogOfPage />
+    <SecretHost />
+  </Fragment>
+);

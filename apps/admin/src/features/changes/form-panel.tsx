@@ -1,9 +1,9 @@
 import { Button, Group, Modal } from '@mantine/core';
-import { useState, type FormEventHandler, type KeyboardEvent, type ReactNode } from 'react';
+import { useLayoutEffect, useState, type FormEventHandler, type KeyboardEvent, type ReactNode } from 'react';
 import { sessionEnd } from '../../api/session.js';
 import { CopyText, FormFields, SubmitButton } from '../../ui/buttons/buttons.js';
 import { guardPageForm, guardSecret, pendingAnswer, releaseEdits } from '../../ui/forms/unsaved-edits.js';
-import { useObservable } from '../../ui/observable.js';
+import { observable, useObservable } from '../../ui/observable.js';
 import { SidePanel } from '../../ui/page/page.js';
 import { UntrustedBlock, visibleNode } from '../../ui/text/text.js';
 import { FormFailure, type FormFailureProps } from './form-failure.js';
@@ -82,7 +82,7 @@ export const FormFold = ({ title, isChanged, hasError, children }: FormFoldProps
   );
 };
 
-interface Secret {
+export interface Secret {
   readonly title: string;
   /** The kind of secret, such as `API key`. */
   readonly label: string;
@@ -90,12 +90,7 @@ interface Secret {
 }
 
 /** Shows a secret, once. Neither a navigation nor the end of the session takes it away unasked. */
-export const SecretDialog = ({
-  title,
-  label,
-  secret,
-  onClose,
-}: Secret & { readonly onClose: () => void }) => {
+const SecretDialog = ({ title, label, secret, onClose }: Secret & { readonly onClose: () => void }) => {
   const isLocked = useObservable(sessionEnd) === 'locked';
   const isAsking = useObservable(pendingAnswer) !== null;
   const close = (): void => {
@@ -120,6 +115,18 @@ export const SecretDialog = ({
       </Group>
     </Modal>
   );
+};
+
+const unreadSecrets = observable<readonly Secret[]>([]);
+
+/** Shows a secret on whichever page is open, because its answer can arrive after its form has been closed. */
+export const showSecret = (secret: Secret): void => unreadSecrets.set([...unreadSecrets.get(), secret]);
+
+/** Shows the unread secrets one by one. It forgets those of an earlier page or session. */
+export const SecretHost = () => {
+  const [first, ...rest] = useObservable(unreadSecrets);
+  useLayoutEffect(() => unreadSecrets.set([]), []);
+  return first && <SecretDialog key={first.secret} {...first} onClose={() => unreadSecrets.set(rest)} />;
 };
 
 interface CreateSecretPanelProps extends PanelFormProps {

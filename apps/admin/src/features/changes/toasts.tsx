@@ -36,6 +36,10 @@ export const showFailure = (title: string, error: Error): void => {
   );
 };
 
+/** Shows that an action has stopped for a question, which its closed page could not ask. */
+export const showUnasked = (title: string): void =>
+  showFailure(title, new Error('Spool has a warning about this action. Start it again to read the warning.'));
+
 const maxReasons = 3;
 
 /** Shows the number of refused items and the reasons. */

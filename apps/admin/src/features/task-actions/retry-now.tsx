@@ -8,7 +8,7 @@ import { undoOperation, useRetryNow } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, type ActionButtonProps } from '../../ui/buttons/buttons.js';
 import type { BulkActionSearch } from '../addresses/search.js';
-import { showFailure, showUndoable } from '../changes/toasts.js';
+import { showFailure, showUndoable, showUnasked } from '../changes/toasts.js';
 
 /** Whether a task has failed and is not due again, also behind the head of its thread or in a paused queue. */
 export const awaitsRetry = ({ state, attempt, scheduledAt }: TaskSummary, nowMs: number): boolean =>
@@ -55,6 +55,7 @@ export const RetryNowAction = ({ ids, onRetried, ...button }: RetryNowActionProp
               undo: () => undoOperation(operation.id, describeUndo),
             });
           },
+          notifyUnseen: (operation) => operation === null && showUnasked('Nothing was retried'),
           notifyFailure: (error) => showFailure('Nothing was retried', error),
         })
       }

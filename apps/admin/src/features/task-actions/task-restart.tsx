@@ -23,7 +23,7 @@ import { useReason } from '../../ui/forms/reason-field.js';
 import { guardDialogForm, releaseEdits } from '../../ui/forms/unsaved-edits.js';
 import { visibleNode } from '../../ui/text/text.js';
 import { TaskLink } from '../addresses/links.js';
-import { showFailure, showUndoable } from '../changes/toasts.js';
+import { showFailure, showUndoable, showUnasked } from '../changes/toasts.js';
 import { SideEffectsWarning } from '../operations/side-effects.js';
 import { type NamedTask, taskNameAndId } from '../tasks/task-name.js';
 import { EarlierDeadWarning, LaterTasksWarning } from './earlier-dead.js';
@@ -172,6 +172,7 @@ export const RestartButton = ({ ids, task, onRestarted, ...button }: RestartButt
           if ('operation' in result) onRestarted?.();
         },
         notify: (result) => 'operation' in result && showRestart(result),
+        notifyUnseen: (result) => 'operation' in result || showUnasked('Nothing was restarted'),
         notifyFailure: (error) =>
           showFailure(
             ids.length === 1 ? `Task ${ids.join()} was not restarted` : 'The tasks were not restarted',

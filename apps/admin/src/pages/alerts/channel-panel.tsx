@@ -108,6 +108,7 @@ const SigningSecret = ({ name }: { readonly name: string }) => {
           isBusy={isPending}
           onConfirm={(close) =>
             run('rotate', {
+              notifyUnseen: () => showSuccess('Rotated the signing secret'),
               notifyFailure: (error) => showFailure('The secret was not rotated', error),
               onSettled: close,
             })

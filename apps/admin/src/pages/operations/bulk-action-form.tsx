@@ -9,18 +9,19 @@ import {
   issueMessage,
   limits,
   needsTypedCount,
+  type Operation,
   type OperationPreview,
   timestampIn,
   unitOf,
 } from '@spool/contracts';
-import { useNavigate } from '@tanstack/react-router';
+import { Link, useNavigate } from '@tanstack/react-router';
 import { useState, type ReactNode } from 'react';
 import { useController, useForm, useWatch, type Control, type UseFormReturn } from 'react-hook-form';
 import { z } from 'zod';
 import { defaultCanary, useCreateOperation, type NewOperation } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
 import { FormFold } from '../../features/changes/form-panel.js';
-import { showFailure } from '../../features/changes/toasts.js';
+import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { SideEffectsNotice } from '../../features/operations/side-effects.js';
 import { QueuePicker } from '../../features/queues/queue-picker.js';
 import { priorityChoices } from '../../features/task-actions/task-actions.js';
@@ -226,6 +227,18 @@ const RestartOptions = ({ form, preview, first }: RestartOptionsProps) => {
   );
 };
 
+const showNotStarted = (error: Error): void => showFailure('The operation was not started', error);
+
+/** Shows the started operation, or the reason of a refusal. */
+const showOutcome = (created: Operation | string): void =>
+  typeof created === 'string'
+    ? showNotStarted(new Error(created))
+    : showSuccess(
+        <Link to="/operations/$operationId" params={{ operationId: created.id }}>
+          Started operation {created.id}
+        </Link>,
+      );
+
 interface BulkActionFormProps {
   readonly first: FirstTasksField;
   readonly operation: NewOperation;
@@ -263,7 +276,8 @@ export const BulkActionForm = (props: BulkActionFormProps) => {
         releaseEdits('page');
         void navigate({ to: '/operations/$operationId', params: { operationId: created.id } });
       },
-      notifyFailure: (error) => showFailure('The operation was not started', error),
+      notifyUnseen: showOutcome,
+      notifyFailure: showNotStarted,
     }),
   );
   return (

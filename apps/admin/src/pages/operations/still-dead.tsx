@@ -15,7 +15,7 @@ import {
 import { useNavigate } from '@tanstack/react-router';
 import { useRestartRest } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
-import { showFailure } from '../../features/changes/toasts.js';
+import { showFailure, showSuccess, showUnasked } from '../../features/changes/toasts.js';
 import { isFinished } from '../../features/operations/operation-text.js';
 import { PendingNotice } from '../../features/operations/pending-operations.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
@@ -42,6 +42,10 @@ const RestartRest = ({ operation, label, ids, isSecondChoice = false }: RestartR
         void (created === null
           ? navigate({ to: '/dlq/plan', search: { action: 'restart', ids: ids.join(',') } })
           : navigate({ to: '/operations/$operationId', params: { operationId: created.id } })),
+      notifyUnseen: (created) =>
+        created === null
+          ? showUnasked('The tasks were not restarted')
+          : showSuccess(`Started operation ${created.id}`),
       notifyFailure: (error) => showFailure('The tasks were not restarted', error),
     });
   return (

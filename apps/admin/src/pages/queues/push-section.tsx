@@ -65,6 +65,7 @@ const SecretActions = ({ queue }: QueueProps) => {
         isBusy={isPending}
         onConfirm={(close) =>
           run('rotate', {
+            notifyUnseen: () => showSuccess('Rotated the signing secret'),
             notifyFailure: (error) => showFailure('The secret was not rotated', error),
             onSettled: close,
           })

@@ -5,7 +5,7 @@ import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { useKeyName, useApiKeys, useCreateKey, useRevokeKey, useRotateKey } from '../../api/access.js';
 import { useMissingAdministration } from '../../api/session.js';
-import { CreateSecretPanel, SecretDialog } from '../../features/changes/form-panel.js';
+import { CreateSecretPanel, showSecret, type Secret } from '../../features/changes/form-panel.js';
 import { useSchemaForm } from '../../features/changes/schema-form.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { queuePatternsText, QueuesField } from '../../features/queues/queues-field.js';
@@ -73,6 +73,12 @@ const SharedThreadsNote = ({ queues }: { readonly queues: string }) =>
     </p>
   );
 
+const secretOf = ({ name, key }: CreatedApiKey): Secret => ({
+  title: `The key of ${name}`,
+  label: 'API key',
+  secret: key,
+});
+
 const CreateKeyPanel = ({ onClose }: { readonly onClose: () => void }) => {
   const [created, setCreated] = useState<CreatedApiKey | null>(null);
   const { rows, reload } = useApiKeys();
@@ -88,8 +94,10 @@ const CreateKeyPanel = ({ onClose }: { readonly onClose: () => void }) => {
       isBusy={create.isPending}
       refusals={refusals}
       error={create.error}
-      created={created && { title: `The key of ${created.name}`, label: 'API key', secret: created.key }}
-      onSubmit={submit((key) => create.run(key, { onSuccess: setCreated }))}
+      created={created && secretOf(created)}
+      onSubmit={submit((key) =>
+        create.run(key, { onSuccess: setCreated, notifyUnseen: (made) => showSecret(secretOf(made)) }),
+      )}
       onSecretSeen={reload}
       onClose={onClose}
     >
@@ -174,46 +182,33 @@ const RotateAction = ({ apiKey }: { readonly apiKey: ApiKey }) => {
   const { id } = apiKey;
   const name = useKeyName(id, apiKey.name);
   const [overlap, setOverlap] = useState(String(dayMs));
-  const [rotated, setRotated] = useState<CreatedApiKey | null>(null);
   const { run, isPending } = useRotateKey(id);
   return (
-    <>
-      <ConfirmedAction
-        label="Rotate"
-        name={`Rotate ${name}`}
-        variant="subtle"
-        size="compact-xs"
-        disabledReason={
-          useHasExpired(apiKey) ? 'This key has expired, so a new secret would not work.' : null
-        }
-        title={`Rotate the key of ${name}?`}
-        confirmLabel="Rotate key"
-        isBusy={isPending}
-        onConfirm={(close) =>
-          run(Number(overlap), {
-            onSuccess: setRotated,
-            onSettled: close,
-            notifyFailure: (error) => showFailure(`The key of ${name} was not rotated`, error),
-          })
-        }
-      >
-        <NativeSelect
-          label="The old secret stays valid"
-          description="Allow enough time to deploy the new secret. A key has at most two secrets."
-          data={overlaps}
-          value={overlap}
-          onChange={(event) => setOverlap(event.currentTarget.value)}
-        />
-      </ConfirmedAction>
-      {rotated !== null && (
-        <SecretDialog
-          title={`The new key of ${name}`}
-          label="API key"
-          secret={rotated.key}
-          onClose={() => setRotated(null)}
-        />
-      )}
-    </>
+    <ConfirmedAction
+      label="Rotate"
+      name={`Rotate ${name}`}
+      variant="subtle"
+      size="compact-xs"
+      disabledReason={useHasExpired(apiKey) ? 'This key has expired, so a new secret would not work.' : null}
+      title={`Rotate the key of ${name}?`}
+      confirmLabel="Rotate key"
+      isBusy={isPending}
+      onConfirm={(close) =>
+        run(Number(overlap), {
+          notify: (rotated) => showSecret({ ...secretOf(rotated), title: `The new key of ${name}` }),
+          onSettled: close,
+          notifyFailure: (error) => showFailure(`The key of ${name} was not rotated`, error),
+        })
+      }
+    >
+      <NativeSelect
+        label="The old secret stays valid"
+        description="Allow enough time to deploy the new secret. A key has at most two secrets."
+        data={overlaps}
+        value={overlap}
+        onChange={(event) => setOverlap(event.currentTarget.value)}
+      />
+    </ConfirmedAction>
   );
 };
 

@@ -22,7 +22,7 @@ import {
 } from '../../api/access.js';
 import { useMissingAdministration, useSession } from '../../api/session.js';
 import type { SettingsSearch } from '../../features/addresses/search.js';
-import { CreateSecretPanel, PanelForm, SecretDialog } from '../../features/changes/form-panel.js';
+import { CreateSecretPanel, PanelForm, showSecret, type Secret } from '../../features/changes/form-panel.js';
 import { useSchemaForm } from '../../features/changes/schema-form.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { queuePatternsText, type FieldProps, QueuesField } from '../../features/queues/queues-field.js';
@@ -136,42 +136,32 @@ const randomPassword = (): string => {
 };
 
 const ResetPasswordAction = ({ operator: { id, username, source } }: OperatorProps) => {
-  const [password, setPassword] = useState<string | null>(null);
   const { run, isPending } = useChangeOperator(id);
   const reset = (close: () => void) => {
     const created = randomPassword();
     run(
       { password: created },
       {
-        onSuccess: () => setPassword(created),
+        notify: () =>
+          showSecret({ title: `The new password of ${username}`, label: 'password', secret: created }),
         onSettled: close,
         notifyFailure: (error) => showFailure(`The password of ${username} was not reset`, error),
       },
     );
   };
   return (
-    <>
-      <ConfirmedAction
-        label="Reset password"
-        disabledReason={
-          source === 'local' ? null : 'This operator signs in with OpenID Connect and has no password here.'
-        }
-        title={`Reset the password of ${username}?`}
-        confirmLabel="Reset password"
-        isBusy={isPending}
-        onConfirm={reset}
-      >
-        A random password is created and shown once. Every session of {username} ends.
-      </ConfirmedAction>
-      {password !== null && (
-        <SecretDialog
-          title={`The new password of ${username}`}
-          label="password"
-          secret={password}
-          onClose={() => setPassword(null)}
-        />
-      )}
-    </>
+    <ConfirmedAction
+      label="Reset password"
+      disabledReason={
+        source === 'local' ? null : 'This operator signs in with OpenID Connect and has no password here.'
+      }
+      title={`Reset the password of ${username}?`}
+      confirmLabel="Reset password"
+      isBusy={isPending}
+      onConfirm={reset}
+    >
+      A random password is created and shown once. Every session of {username} ends.
+    </ConfirmedAction>
   );
 };
 
@@ -306,15 +296,17 @@ const operatorForm = rightsForm.extend({ username: usernameSchema });
 
 const defaultValues: z.input<typeof operatorForm> = { username: '', role: 'viewer', queues: '*' };
 
+const secretOf = ({ username, password = '' }: CreatedOperator): Secret => ({
+  title: `The password of ${username}`,
+  label: 'password',
+  secret: password,
+});
+
 const CreateOperatorPanel = ({ onClose }: { readonly onClose: () => void }) => {
   const [created, setCreated] = useState<CreatedOperator | null>(null);
   const { reload } = useOperators();
   const { form, field, submit, refusals } = useSchemaForm(operatorForm, defaultValues);
   const create = useCreateOperator();
-  const password =
-    created?.password === undefined
-      ? null
-      : { title: `The password of ${created.username}`, label: 'password', secret: created.password };
   return (
     <CreateSecretPanel
       title="Create an operator"
@@ -323,8 +315,10 @@ const CreateOperatorPanel = ({ onClose }: { readonly onClose: () => void }) => {
       isBusy={create.isPending}
       refusals={refusals}
       error={create.error}
-      created={password}
-      onSubmit={submit((operator) => create.run(operator, { onSuccess: setCreated }))}
+      created={created && secretOf(created)}
+      onSubmit={submit((operator) =>
+        create.run(operator, { onSuccess: setCreated, notifyUnseen: (made) => showSecret(secretOf(made)) }),
+      )}
       onSecretSeen={reload}
       onClose={onClose}
     >
