@@ -136,11 +136,12 @@ const parametersOf = (name: string, route: Route, schemas: SchemaComponents): Se
       return { name: member, in: place, required, description, schema: value };
     });
   });
+  // Generated clients take the headers as arguments in this order, so the conditions of a write must keep their place.
   const headers = namesWhere({
     'Spool-Dequeue-Id': route === routes.dequeue || route === routes.exchange,
-    'Idempotency-Key': route.takesIdempotencyKey,
     'If-Match': isVersionedWrite(route),
     'If-None-Match': isConditionalRead(route) || isVersionedWrite(route),
+    'Idempotency-Key': route.takesIdempotencyKey,
     traceparent: route === routes.enqueueTask || route === routes.enqueueBatch,
     'X-Request-Id': true,
   });

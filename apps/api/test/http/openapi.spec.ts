@@ -99,6 +99,16 @@ describe('The OpenAPI document', () => {
     }
   });
 
+  it('lists the conditions of a write first, because generated clients take headers by position', () => {
+    for (const path of ['/v1/queues/{queue}', '/v1/schedules/{name}'])
+      for (const method of ['put', 'patch']) {
+        const headers = referencesIn(document.paths[path]?.[method]?.parameters)
+          .filter((reference) => reference.startsWith('#/components/parameters/'))
+          .map((reference) => reference.split('/').at(-1));
+        expect(headers).toEqual(['If-Match', 'If-None-Match', 'Idempotency-Key', 'X-Request-Id']);
+      }
+  });
+
   it('declares each parameter of each path, once and as required', () => {
     for (const [path, , { parameters }] of operations()) {
       const inPath = parameters.filter((parameter) => parameter.in === 'path');

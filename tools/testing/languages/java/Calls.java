@@ -41,8 +41,8 @@ public class Calls {
 
     var restart = new RestartRequest().addIdsItem(task.getId());
     seen.put("restarts", List.of(
-        deadTasks.restartDeadTasks(restart, null).getResults().get(0).getRestartResult().getStatus(),
-        deadTasks.restartDeadTasks(restart, null).getResults().get(0).getItemRefusal().getCode()));
+        deadTasks.restartDeadTasks(restart, null, null).getResults().get(0).getRestartResult().getStatus(),
+        deadTasks.restartDeadTasks(restart, null, null).getResults().get(0).getItemRefusal().getCode()));
 
     task = leases.dequeue(queue, dequeue, null, null).getTasks().get(0);
     leases.completeTask(task.getId(), new CompleteOne().leaseToken(task.getLeaseToken()).result(task.getPayload()), null);
@@ -52,12 +52,12 @@ public class Calls {
     var finished = tasks.getTask(System.getenv("SPOOL_FINISHED_TASK"), null, null, null);
     seen.put("numbers", List.of(describe(finished.getPayload()), describe(finished.getResult())));
 
-    queues.patchQueue(queue + "-settings", new QueuePatch().maxAttempts(9), null, null, null);
+    queues.patchQueue(queue + "-settings", new QueuePatch().maxAttempts(9), null, null, null, null);
     var parts = new QueuePatch()
         .breaker(new QueuePatchBreaker().minAttempts(9))
         .limits(new QueuePatchLimits().maxInProgress(9))
         .push(new QueuePatchPush().concurrency(9));
-    queues.patchQueue(queue + "-settings", parts, null, null, null);
+    queues.patchQueue(queue + "-settings", parts, null, null, null, null);
 
     System.out.println(new Gson().toJson(seen));
   }
