@@ -32,6 +32,8 @@ const restartInBrowser = async (url: string, password: string): Promise<void> =>
     await page.getByRole('textbox', { name: 'Password' }).fill(password);
     await page.getByRole('button', { name: 'Sign in' }).click();
     await page.getByRole('button', { name: 'Restart 1' }).click();
+    await page.getByText('later tasks have already completed').waitFor();
+    await page.getByRole('button', { name: 'Restart anyway' }).click();
     await page.getByText('Restarted task 1 as').waitFor();
   } finally {
     await browser.close();
