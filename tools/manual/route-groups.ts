@@ -12,7 +12,7 @@ interface RouteGroup {
 const pathsByTitle = {
   Tasks: /^(tasks|queues\/:queue\/tasks)/,
   Workers: null,
-  Queues: /^(queue|overrides)/,
+  Queues: /^(queue|limit-keys|overrides)/,
   Threads: /^(thread|forecast)/,
   Joins: /^joins/,
   'Dead tasks': /^dead-tasks/,

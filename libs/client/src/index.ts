@@ -2,6 +2,7 @@ export type {
   EnqueuedTask,
   Join,
   KeyOverride,
+  LimitKeySummary,
   LeasedTask,
   Page,
   Queue,
@@ -48,6 +49,7 @@ export { JsonText, parseKeepingPayloads } from './json-text.js';
 export type { LogFields, Logger } from './logger.js';
 export { printableError } from './printable-error.js';
 export type { Events, Health, Problems, SpoolEvent, Statistics, Workers } from './monitoring.js';
+export type { LimitKeys } from './limit-keys.js';
 export type { Overrides } from './overrides.js';
 export type { PutCondition, Queues } from './queues.js';
 export type { RetryOptions } from './retry.js';

@@ -6,6 +6,7 @@ import { fromDigits, positiveDuration } from './durations.js';
 import { Joins } from './joins.js';
 import { silentLogger } from './logger.js';
 import { Events, Health, Problems, Statistics, Workers } from './monitoring.js';
+import { LimitKeys } from './limit-keys.js';
 import { Overrides } from './overrides.js';
 import { Queues } from './queues.js';
 import { Schedules } from './schedules.js';
@@ -31,6 +32,8 @@ export class SpoolClient {
   readonly queues: Queues;
   /** Pauses or limits one `limitKey` of a queue, such as one customer. */
   readonly overrides: Overrides;
+  /** The counts of each limit key, such as each customer. */
+  readonly limitKeys: LimitKeys;
   /** Enqueues, reads and changes tasks. */
   readonly tasks: Tasks;
   /** Reads and deletes joins. `tasks.enqueueJoin` creates one. */
@@ -64,6 +67,7 @@ export class SpoolClient {
     const transport = new Transport(options);
     this.queues = new Queues(transport);
     this.overrides = new Overrides(transport);
+    this.limitKeys = new LimitKeys(transport);
     this.tasks = new Tasks(transport);
     this.joins = new Joins(transport);
     this.threads = new Threads(transport);

@@ -36,6 +36,7 @@ const everyCall: Record<string, () => Promise<unknown>> = {
   resumeLimitKey: () => client.overrides.resume('orders', 'acme'),
   setKeyLimits: () => client.overrides.setLimits('orders', 'acme', { maxInProgress: 1 }),
   removeKeyLimits: () => client.overrides.removeLimits('orders', 'acme'),
+  listLimitKeys: () => client.limitKeys.list({ sort: 'dead' }),
   listOverrides: () => client.overrides.list({ queue: 'orders' }),
   purgeQueue: () => client.queues.purge('orders'),
   openBreaker: () => client.queues.openBreaker('orders'),

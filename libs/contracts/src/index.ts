@@ -17,6 +17,7 @@ export * from './idempotency-key.js';
 export * from './join.js';
 export * from './json.js';
 export * from './lease.js';
+export * from './limit-key.js';
 export * from './limits.js';
 export { type RootCause, rootCause } from './listed-error.js';
 export * from './monitoring.js';

@@ -10,6 +10,7 @@ import { leaseRoutes } from './lease.js';
 import { healthProblemRoutes, monitoringRoutes } from './monitoring.js';
 import { operationRoutes } from './operation-routes.js';
 import { operatorRoutes } from './operator.js';
+import { limitKeyRoutes } from './limit-key.js';
 import { overrideRoutes } from './override.js';
 import { pushRoutes } from './push.js';
 import { queueRoutes } from './queue.js';
@@ -25,6 +26,7 @@ import { threadHoldRoutes, threadRoutes } from './thread.js';
 /** Every call of the API: the service serves it, the OpenAPI document describes it, the client calls it. */
 export const routes = {
   ...queueRoutes,
+  ...limitKeyRoutes,
   ...overrideRoutes,
   ...pushRoutes,
   ...taskRoutes,

@@ -134,6 +134,9 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
     },
   },
   removeKeyLimits: { params: { queue: 'scratch' }, body: { limitKey: 'acme' } },
+  listLimitKeys: {
+    query: { ...byQueue, limitKey: 'acme', prefix: 'ac', overridden: 'false', sort: 'dead', ...paged },
+  },
   listOverrides: { query: { ...byQueue, limitKey: 'acme', ...paged } },
   getPushSecret: { params: { queue: 'scratch' } },
   rotatePushSecret: { params: { queue: 'scratch' }, body: {} },
