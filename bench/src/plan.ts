@@ -175,6 +175,7 @@ export const plan: readonly PlannedWorkload[] = [
   { workload: 'waiting-keys', ...ofLimits },
   { workload: 'slow-rate', ...ofLimits },
   { workload: 'paused-customer', ...ofLimits },
+  { workload: 'open-key-list', ...ofLimits },
   { workload: 'obstacles', ...ofLimits },
   { workload: 'keys-on-one-replica', ...ofKeys },
   { workload: 'keys-on-three-replicas', ...ofKeys },

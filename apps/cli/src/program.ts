@@ -13,6 +13,7 @@ import { addJoins } from './commands/tasks/joins.js';
 import { addBulk } from './commands/operations/bulk.js';
 import { addOperations } from './commands/operations/operations.js';
 import { addProfiles } from './commands/profiles.js';
+import { addLimitKeys } from './commands/queues/limit-keys.js';
 import { addQueues } from './commands/queues/queues.js';
 import { addRelay } from './commands/relay.js';
 import { addSchedules } from './commands/schedules/schedules.js';
@@ -92,6 +93,7 @@ const makeProgram = ({ terminal, isJson }: Output, given: readonly string[]): Pr
     .addHelpText('after', helpFooter);
   for (const add of [
     addQueues,
+    addLimitKeys,
     addEnqueue,
     addWork,
     addRelay,

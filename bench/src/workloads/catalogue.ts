@@ -24,6 +24,7 @@ import { keyedRates, loneTask } from './limits/key-costs.js';
 import { changedLimits, lockedLimits } from './limits/limit-rows.js';
 import { longestWaits } from './limits/longest-waits.js';
 import { obstacles } from './limits/obstacles.js';
+import { openKeyList } from './limits/open-key-list.js';
 import { pausedCustomer } from './limits/paused-customer.js';
 import { slowRate, waitingKeys } from './limits/rates.js';
 import { customerShares, smallCustomer } from './limits/shared-starts.js';
@@ -96,6 +97,7 @@ export const workloads = {
   'changed-limits': onSpool(changedLimits),
   'waiting-keys': onSpool(waitingKeys),
   'slow-rate': onSpool(slowRate),
+  'open-key-list': onSpool(openKeyList),
   'paused-customer': onSpool(pausedCustomer),
   obstacles: onSpool(obstacles),
   'keys-on-one-replica': onSpool(keyedRates(1)),

@@ -102,7 +102,7 @@ export class Queues {
     return this.transport.call(routes.getQueue, { params: { queue } }, options);
   }
 
-  /** The limit keys with the most ENQUEUED tasks. The counts of a large queue are estimates. */
+  /** The limit keys with the most ENQUEUED tasks. `limitKeys.list` has more counts, and all keys. */
   backlog(queue: string, options?: CallOptions) {
     return this.transport.call(routes.getQueueBacklog, { params: { queue } }, options);
   }

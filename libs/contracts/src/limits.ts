@@ -79,8 +79,10 @@ export const limits = {
   errorTypeCharacters: 200,
   /** The keys and the holders of slots that a response names. */
   namedInUse: 10,
-  backlogSample: 5_000,
-  backlogTasks: 1_000_000,
+  /** The live tasks of a queue, and likewise its dead tasks, that are counted by limit key. */
+  countedByKey: 500_000,
+  /** With more live and dead tasks, callers share the counts behind a queue's backlog. */
+  freshBacklogTasks: 5_000,
   /** The tasks of a thread or a queue that a look ahead shows, and that a forecast plays. */
   lookAheadTasks: 100,
   strips: 50,

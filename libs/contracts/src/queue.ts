@@ -357,7 +357,9 @@ export type UnhandledType = QueueDetail['unhandledTypes'][number];
 export const queueBacklog = z.object({
   keys: z.array(z.object({ limitKey: z.string(), enqueued: z.int() })).max(limits.namedInUse),
   enqueued: z.int().describe('The ENQUEUED tasks that the counts cover, with or without a key.'),
-  estimated: z.boolean().describe('Whether the counts come from a sample.'),
+  estimated: z
+    .boolean()
+    .describe('Whether the queue has more than 500,000 tasks, so that the counts are lower bounds.'),
 });
 export type QueueBacklog = z.infer<typeof queueBacklog>;
 
@@ -462,7 +464,7 @@ export const queueRoutes = {
     permission: ['read'],
     summary: 'Get the limit keys with the most enqueued tasks',
     description: paragraphs(
-      'Above 5,000 tasks, the counts are an estimate, up to 10 seconds old. A key’s share is then accurate to about two percentage points. The estimate covers about a million tasks at most, so in a larger queue it can miss a key.',
+      'Above 5,000 live and dead tasks, callers share the counts like those of `GET /v1/limit-keys`.',
     ),
     params: queueParams,
     query: noMembers,

@@ -71,7 +71,11 @@ export const formatFilterPart = (part: FilterPart): string => {
 export const formatFilter = (parts: readonly FilterPart[]): string | undefined =>
   parts.length === 0 ? undefined : parts.map(formatFilterPart).join(' ');
 
-type StateQuery = Pick<TaskQuery, 'phase' | 'expired'> & { state?: TaskState | undefined };
+type StateQuery = Pick<TaskQuery, 'phase' | 'expired'> & {
+  state?: TaskState | undefined;
+  /** Only the live tasks that have failed an attempt, whatever they do now. */
+  failing?: true;
+};
 
 /** The values of `state:`, with the tasks that each selects. */
 export const filterStates: ReadonlyMap<string, StateQuery> = new Map<string, StateQuery>([
@@ -81,6 +85,7 @@ export const filterStates: ReadonlyMap<string, StateQuery> = new Map<string, Sta
   ['waiting', { state: 'ENQUEUED', phase: 'waiting' }],
   ['paused', { state: 'ENQUEUED', phase: 'paused' }],
   ['running', { state: 'IN_PROGRESS' }],
+  ['failing', { failing: true }],
   ['completed', { state: 'COMPLETED' }],
   ['dead', { state: 'DEAD' }],
   ['restarted', { state: 'RESTARTED' }],
@@ -358,7 +363,7 @@ export const suggestions = z.object({
     .array(queueName)
     .optional()
     .describe(
-      'The queues in which the text is the `limitKey` of a live task or of an override. Present only with `limitKeys`, and if Spool found any.',
+      'The queues in which the text is the `limitKey` of a live task, a dead task or an override. Present only with `limitKeys`, and if Spool found any.',
     ),
 });
 export type Suggestions = z.infer<typeof suggestions>;
@@ -382,7 +387,7 @@ export const searchRoutes = {
       limitKeys: booleanText
         .optional()
         .describe(
-          'With true, Spool also looks for the text among the limit keys of live tasks, for up to half a second.',
+          'With true, Spool also looks for the text among the limit keys, as `GET /v1/limit-keys` lists them.',
         ),
     }),
     responses: { 200: suggestions },

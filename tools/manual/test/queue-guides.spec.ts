@@ -76,6 +76,12 @@ describe('The guides on queues', () => {
         ],
       },
       'erasing.md': { check: ['[total, erasure]', [1, { action: 'erase', total: 1, queues: ['parcels'] }]] },
+      'customers.md': {
+        check: [
+          "[worst.items.length > 0, (await spool.limitKeys.list({ queue: 'invoices' })).items]",
+          [true, [{ limitKey: 'acme', counts: { ready: 1, failing: 0, dead: 0 } }]],
+        ],
+      },
       'hot-threads.md': { check: ["(await spool.queues.get('ledger')).lookahead", 100] },
       'priorities-and-limits.md': {
         given: `import { once } from 'node:events';

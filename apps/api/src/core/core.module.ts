@@ -13,6 +13,7 @@ import { LongPollQueues } from './long-poll/long-poll-queues.js';
 import { RefusedLeases } from './claim/refused-leases.js';
 import { WorkerCalls } from './claim/worker-calls.js';
 import { ErrorGroupFolding } from './error-groups.js';
+import { KeyCountsCache } from './key-counts-cache.js';
 import { LeaseGrace } from './lease-grace.js';
 import { ScanPacer } from './scan-pacer.js';
 import { CounterShards } from './transaction/counter-shards.js';
@@ -22,6 +23,7 @@ import { TaskTransactions } from './transaction/task-transactions.js';
 
 const providers: Provider[] = [
   ErrorGroupFolding,
+  KeyCountsCache,
   LeaseGrace,
   LongPollQueues,
   Notifier,

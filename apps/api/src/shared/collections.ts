@@ -42,3 +42,20 @@ export class BoundedMap<Key, Value> extends Map<Key, Value> {
     return super.set(key, value);
   }
 }
+
+/** The first `count` items in the order of `compare`. Unlike a sort, it takes about one comparison for each item. */
+export const firstInOrder = <Item>(
+  items: Iterable<Item>,
+  count: number,
+  compare: (left: Item, right: Item) => number,
+): Item[] => {
+  let kept: Item[] = [];
+  let last: Item | undefined;
+  for (const item of items) {
+    if (last === undefined || compare(item, last) < 0) kept.push(item);
+    if (kept.length < 2 * count) continue;
+    kept = kept.sort(compare).slice(0, count);
+    last = kept.at(-1);
+  }
+  return kept.sort(compare).slice(0, count);
+};

@@ -11,7 +11,13 @@ interface Exception {
   readonly changelog: string;
 }
 
-const exceptions: readonly Exception[] = [];
+const exceptions: readonly Exception[] = [
+  {
+    guard: 'limits',
+    matches: /^backlog(Sample|Tasks) is removed$/,
+    changelog: 'counts exactly, instead of taking a sample',
+  },
+];
 
 /** Whether the changelog's first section, which the next release gets, has these words. */
 export const isInChangelog = (words: string): boolean =>

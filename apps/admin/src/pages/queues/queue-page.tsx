@@ -290,7 +290,7 @@ const QueueDetails = ({ queue, search, onSearch, onConfigurePush }: QueueDetails
   const backlog = useBacklog(name);
   const overrides = useOverrides({ queue: name });
   // The sample of a large queue takes too long to wait for.
-  const [wasSmall] = useState(liveCountOf(queue) <= limits.backlogSample);
+  const [wasSmall] = useState(liveCountOf(queue) <= limits.countedByKey);
   // They come first, and would move everything else.
   if (problems.isPending || errors.isPending || (wasPushed && responses.isLoading)) return <FactSkeletons />;
   if (overrides.isPending || (wasSmall && backlog.isPending)) return <FactSkeletons />;

@@ -24,7 +24,8 @@ const onDead = ['restart', 'delete'] as const;
 const onEnqueued = ['retry-now', 'reschedule', 'prioritize', 'move', 'hold', 'cancel', 'purge'] as const;
 
 /** An erasure takes every state, so only a list of every state offers it. */
-const actionsOn = (state: TaskFilter['values']['state']): readonly OperationAction[] => {
+const actionsOn = ({ state, failing }: TaskFilter['values']): readonly OperationAction[] => {
+  if (failing === true) return ['retry-now'];
   if (state === undefined) return [...onDead, ...onEnqueued, 'erase'];
   if (state === 'ENQUEUED') return onEnqueued;
   if (state === 'DEAD') return onDead;
@@ -33,7 +34,7 @@ const actionsOn = (state: TaskFilter['values']['state']): readonly OperationActi
 
 /** An operation must not select more than the list shows, so it must have every part of the filter. */
 const refusalOf = (action: OperationAction, { values, texts }: TaskFilter): string | null => {
-  const { state: _state, minAgeMs, maxAgeMs, from, to, ...others } = values;
+  const { state: _state, failing: _failing, minAgeMs, maxAgeMs, from, to, ...others } = values;
   const { subject } = actionTraits[action];
   if ((values.minEndAgeMs ?? values.maxEndAgeMs ?? values.endedFrom ?? values.endedTo) !== undefined)
     return 'A bulk change cannot select tasks by when they ended. The Dead tasks page selects by the time of death.';
@@ -85,7 +86,7 @@ interface TaskBulkActionsProps {
 export const TaskBulkActions = ({ text, issue, list }: TaskBulkActionsProps) => {
   const filter = compileFilter(text);
   const invalid = issue ?? (filter.issues.length > 0 ? 'Correct the filter first.' : null);
-  const useful = actionsOn(filter.values.state).filter((action) => mayFindSome(action, list));
+  const useful = actionsOn(filter.values).filter((action) => mayFindSome(action, list));
   const offered = useful.filter((action) => refusalOf(action, filter) === null);
   const [first] = [...offered, ...useful];
   const refusal =

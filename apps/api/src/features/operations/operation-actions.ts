@@ -335,6 +335,7 @@ const moveTasks = async (
 ): Promise<void> => {
   const { sql, counters, ready, lanes } = transaction;
   const rows = moves.map(({ task, queue, target }) => {
+    if (task.limitKey !== null) transaction.requireLanes(target);
     counters.add(queue.id, 'live', -1);
     counters.add(target.id, 'live', 1);
     if (task.eligibleAtMs === null) {

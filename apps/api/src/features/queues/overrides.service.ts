@@ -9,7 +9,6 @@ import {
   type Page,
 } from '@spool/contracts';
 import { exceedsPerKey, longerPause, noOverride, overrideAt } from '@spool/thread-engine';
-import { toTermsResponse } from '../../core/limit-causes.js';
 import { Notifier } from '../../core/transaction/notifier.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -33,6 +32,7 @@ import {
 } from '../../store/queues/overrides.js';
 import { findVisibleQueue, listQueues, lockQueue, type QueueRecord } from '../../store/queues/queues.js';
 import { readClock } from '../../store/sql/clock.js';
+import { toOverrideResponse } from './override-response.js';
 
 type Decide = (present: StoredOverride, nowMs: number, queue: QueueRecord) => StoredOverride;
 
@@ -114,7 +114,7 @@ export class OverridesService {
       });
       return page.of(
         rows,
-        (row) => toResponse(names.get(row.queueId) ?? '', row.limitKey, overrideAt(row, row.nowMs)),
+        (row) => toOverrideResponse(names.get(row.queueId) ?? '', row.limitKey, overrideAt(row, row.nowMs)),
         ({ queueId, limitKey }) => [queueId, limitKey],
       );
     });
@@ -142,14 +142,14 @@ export class OverridesService {
       const before = overrideAt(stored ?? noOverride, nowMs);
       const after = { queueId: queue.id, limitKey, ...overrideAt(decide(before, nowMs, queue), nowMs) };
       // A repeat needs the response itself, because JSON loses the infinite end of a pause.
-      const response = toResponse(queueName, limitKey, after);
+      const response = toOverrideResponse(queueName, limitKey, after);
       if (after.pause === before.pause && after.limits === before.limits) return { before, after, response };
       await store(sql, before, after, maxOverrides);
       recordAudit(sql, audit, {
         target: { type: 'queue', id: queueName },
         queue: queueName,
         reason: reason ?? null,
-        before: toResponse(queueName, limitKey, before),
+        before: toOverrideResponse(queueName, limitKey, before),
         after: response,
       });
       return { before, after, response };
@@ -204,14 +204,3 @@ const termsOf = (
     reason: reason ?? null,
   };
 };
-
-const toResponse = (
-  queue: string,
-  limitKey: string,
-  { pause, limits: own }: StoredOverride,
-): KeyOverride => ({
-  queue,
-  limitKey,
-  pause: pause && toTermsResponse(pause),
-  limits: own && { maxInProgress: own.maxInProgress, rate: own.rate, ...toTermsResponse(own) },
-});

@@ -2,7 +2,6 @@ import { Controller } from '@nestjs/common';
 import { routes } from '@spool/contracts';
 import { entityTagOf, readPrecondition } from '../../http/responses.js';
 import { type Call, Serves } from '../../http/serves.js';
-import { BacklogService } from './backlog.service.js';
 import { QueueCheckService } from './queue-check.service.js';
 import { QueuesService } from './queues.service.js';
 
@@ -11,7 +10,6 @@ export class QueuesController {
   constructor(
     private readonly queues: QueuesService,
     private readonly checks: QueueCheckService,
-    private readonly backlogs: BacklogService,
   ) {}
 
   @Serves(routes.putQueue)
@@ -56,11 +54,6 @@ export class QueuesController {
     const queue = await this.queues.get(params.queue);
     reply.header('etag', entityTagOf(queue.version));
     return queue;
-  }
-
-  @Serves(routes.getQueueBacklog)
-  backlog({ params }: Call<typeof routes.getQueueBacklog>) {
-    return this.backlogs.get(params.queue);
   }
 
   @Serves(routes.pauseQueue)

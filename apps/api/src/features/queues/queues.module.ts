@@ -1,7 +1,8 @@
 import { Module } from '@nestjs/common';
 import { CoreModule } from '../../core/core.module.js';
 import { HttpModule } from '../../http/http.module.js';
-import { BacklogService } from './backlog.service.js';
+import { LimitKeysController } from './limit-keys.controller.js';
+import { LimitKeysService } from './limit-keys.service.js';
 import { OverridesController } from './overrides.controller.js';
 import { OverridesService } from './overrides.service.js';
 import { QueueCheckService } from './queue-check.service.js';
@@ -14,16 +15,16 @@ import { WorkerPausesService } from './worker-pauses.service.js';
 export const queuesJobs = [ReserveShards];
 
 /**
- * Manages queues: their settings, pauses, counts and backlogs, and the overrides for individual limit keys.
+ * Manages queues: their settings, pauses and counts, and the counts and overrides of individual limit keys.
  *
  * Overrides are stored apart from the queue's settings. The queue's row only records which kinds of overrides exist. A
  * claim then reads the overrides for the limit keys that it comes across (`core/claim/rooms.ts`).
  */
 @Module({
   imports: [CoreModule, HttpModule],
-  controllers: [OverridesController, QueuesController],
+  controllers: [LimitKeysController, OverridesController, QueuesController],
   providers: [
-    BacklogService,
+    LimitKeysService,
     OverridesService,
     QueueCheckService,
     QueueCountsService,

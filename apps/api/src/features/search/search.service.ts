@@ -14,6 +14,7 @@ import {
   taskId,
   type TaskSummary,
 } from '@spool/contracts';
+import { KeyCountsCache } from '../../core/key-counts-cache.js';
 import { ScanPacer } from '../../core/scan-pacer.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -22,7 +23,7 @@ import { toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { Cursors, idValue } from '../../shared/cursor.js';
 import { hasEndedTask } from '../../store/search/finished-by-thread.js';
-import { findQueuesOfLimitKey } from '../../store/search/limit-key-queues.js';
+import { listOverrides } from '../../store/queues/overrides.js';
 import { readPayloadMatches } from '../../store/search/payload-matches.js';
 import { listQueues, type QueueRecord, threadScopeOf, visibleQueueIds } from '../../store/queues/queues.js';
 import { readThreadParts, threadKeysOf } from '../../store/threads/thread-scopes.js';
@@ -33,6 +34,9 @@ import { findTagsWithValue } from '../../store/tasks/task-tags.js';
 import { readTask, type TaskRecord } from '../../store/tasks/task-views.js';
 import { readThreadIdsAround, searchThreads, type ThreadView } from '../../store/threads/thread-views.js';
 
+const listOwnQueues = async (sql: Sql, caller: Caller): Promise<QueueRecord[]> =>
+  (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name));
+
 /** Finds tasks, threads and queues by the texts that operators type. */
 @Injectable()
 export class SearchService {
@@ -40,6 +44,7 @@ export class SearchService {
     private readonly cursors: Cursors,
     private readonly redaction: Redaction,
     private readonly pacer: ScanPacer,
+    private readonly keyCounts: KeyCountsCache,
   ) {}
 
   /**
@@ -79,25 +84,25 @@ export class SearchService {
   }
 
   /** Suggests tasks, queues and threads that match the typed text, from the queues that the caller may access. */
-  suggest(
+  async suggest(
     { text, limitKeys }: { readonly text: string; readonly limitKeys?: boolean | undefined },
     caller: Caller,
     reads: Reads,
   ): Promise<Suggestions> {
-    return reads.readSnapshot(async (sql) => {
-      const queues = (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name));
+    const isKey = limitKeys === true && limitKey.safeParse(text).success;
+    const ofKey = isKey ? await this.findQueuesOfKey(text, caller, reads) : [];
+    return await reads.readSnapshot(async (sql) => {
+      const queues = await listOwnQueues(sql, caller);
       const names = new Map(queues.map(({ id, name }) => [id, name]));
       const task = taskId.safeParse(text).success ? await readTask(sql, text) : null;
       const queueIds = coversEveryQueue(caller) ? null : [...names.keys()];
       const threads = await findThreads(sql, text, queues, queueIds);
-      const isKey = limitKeys === true && limitKey.safeParse(text).success;
-      const ofKey = isKey ? await findQueuesOfLimitKey(sql, text, [...names.keys()]) : [];
       const shown = task !== null && names.has(task.queueId) ? toTaskSummaryResponse(task) : null;
       const tagged = await findNewestTagged(sql, text, queueIds);
       const causes = await readRootCauses(sql, shown === null ? tagged : [shown, ...tagged]);
       const withCause = (one: TaskSummary) => ({ ...one, ...causes.get(one.id) });
       return {
-        limitKeyQueues: ofKey.length === 0 ? undefined : ofKey.flatMap((id) => names.get(id) ?? []),
+        limitKeyQueues: ofKey.length === 0 ? undefined : ofKey,
         task: shown && withCause(shown),
         tagged: tagged.map(withCause),
         queues: containing([...names.values()], text).slice(0, limits.suggestions),
@@ -109,6 +114,20 @@ export class SearchService {
         })),
       };
     });
+  }
+
+  private async findQueuesOfKey(key: string, caller: Caller, reads: Reads): Promise<string[]> {
+    const { queues, overrides } = await reads.read(async (sql) => {
+      const own = await listOwnQueues(sql, caller);
+      const selection = { queueIds: own.map(({ id }) => id), limitKey: key, rows: own.length };
+      return { queues: own, overrides: await listOverrides(sql, { ...selection, after: [0, ''] }) };
+    });
+    const counted = await this.keyCounts.of(queues);
+    return queues
+      .filter(
+        ({ id }) => counted.get(id)?.byKey.has(key) === true || overrides.some((one) => one.queueId === id),
+      )
+      .map(({ name }) => name);
   }
 }
 

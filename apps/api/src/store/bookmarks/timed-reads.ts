@@ -17,10 +17,9 @@ const readPreciseClock = async (sql: Sql): Promise<number> => {
 
 /**
  * Times a read on the database server. `read` must send its statements immediately, so that they share a packet with
- * the clock readings before and after. Without pipelining, nothing is measured and both times are 0.
+ * the clock readings before and after. Without pipelining, the time includes the round trips.
  */
-export const timed = async <Result>(sql: Sql, read: () => Promise<Result>): Promise<Timed<Result>> => {
-  if (!sql.isPipelined) return { result: await read(), tookMs: 0, nowMs: 0 };
+export const timeOnServer = async <Result>(sql: Sql, read: () => Promise<Result>): Promise<Timed<Result>> => {
   const [beforeMs, result, afterMs] = await Promise.all([
     readPreciseClock(sql),
     read(),
@@ -28,3 +27,7 @@ export const timed = async <Result>(sql: Sql, read: () => Promise<Result>): Prom
   ]);
   return { result, tookMs: afterMs - beforeMs, nowMs: Math.floor(beforeMs) };
 };
+
+/** Like {@link timeOnServer}. Without pipelining, nothing is measured and both times are 0. */
+export const timed = async <Result>(sql: Sql, read: () => Promise<Result>): Promise<Timed<Result>> =>
+  sql.isPipelined ? await timeOnServer(sql, read) : { result: await read(), tookMs: 0, nowMs: 0 };

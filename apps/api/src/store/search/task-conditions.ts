@@ -9,7 +9,7 @@ import type { TaskTable } from '../tasks/task-views.js';
 import { textCondition } from './text-conditions.js';
 
 /** The filters that are available only in a search string, and not as query parameters. */
-export type SearchOnly = Pick<TaskFilter['values'], 'minAttempts' | 'maxAttempts'>;
+export type SearchOnly = Pick<TaskFilter['values'], 'minAttempts' | 'maxAttempts' | 'failing'>;
 
 /** A request for a page of tasks: the filters, the cursor `belowId`, and the page size `rows`. */
 export interface TaskSelection
@@ -81,23 +81,26 @@ export const liveConditions = ({
   state,
   phase,
   workerId,
-}: Pick<TaskSelection, 'state' | 'phase' | 'workerId'>): Condition[] => {
+  failing,
+}: Pick<TaskSelection, 'state' | 'phase' | 'workerId' | 'failing'>): Condition[] => {
   const conditions: Condition[] = [];
   if (state === 'ENQUEUED') conditions.push(['l.slot IS NULL']);
   if (state === 'IN_PROGRESS') conditions.push(['l.slot IS NOT NULL']);
   if (phase !== undefined) conditions.push([phaseConditions[phase]]);
+  // The attempt that is running has not failed.
+  if (failing === true) conditions.push(['t.attempt > (l.slot IS NOT NULL)']);
   if (workerId !== undefined) conditions.push(['l.worker_id = ?', Buffer.from(workerId, 'utf8')]);
   return conditions;
 };
 
 const tablesOf = (selection: TaskSelection): TaskSource[] => {
-  const { state, phase, workerId } = selection;
+  const { state, phase, workerId, failing } = selection;
   const shared = sharedConditions(selection);
   const sources: TaskSource[] = [];
   if (state === undefined || state === 'ENQUEUED' || state === 'IN_PROGRESS')
     sources.push({ table: 'tasks', conditions: [...shared, ...liveConditions(selection)] });
-  // Only a live task has a phase or a worker.
-  if (phase !== undefined || workerId !== undefined) return sources;
+  // Only a live task has a phase or a worker, or is failing.
+  if ((phase ?? workerId ?? failing) !== undefined) return sources;
   if (state === undefined || state === 'DEAD') sources.push({ table: 'dead_tasks', conditions: shared });
   if (state === undefined) sources.push({ table: 'finished_tasks', conditions: shared });
   else if (isFinishedState(state))

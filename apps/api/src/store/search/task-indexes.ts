@@ -56,7 +56,7 @@ export const indexOf = async (
   table: TaskTable,
   selection: TaskSelection,
 ): Promise<IndexPart | null> => {
-  const { queueIds, threadKeys, state, phase } = selection;
+  const { queueIds, threadKeys, state, phase, failing, limitKey } = selection;
   const ranges: Condition[] = isFinishedState(state) ? [['t.state = ?', finishedState[state]]] : [];
   if (threadKeys !== null) {
     if (table === 'finished_tasks') return { from: finishedOfThreads(threadKeys), ranges, maxSorted: null };
@@ -73,7 +73,17 @@ export const indexOf = async (
       ranges.push(['t.state IN (?)', Object.values(finishedState)]);
     ranges.push(...endConditions(table, selection));
   }
-  const covered: Condition[] = phase === 'backoff' ? [['t.attempt > 0']] : [];
+  const covered: Condition[] = phase === 'backoff' || failing === true ? [['t.attempt > 0']] : [];
+  if (limitKey !== undefined && table !== 'finished_tasks') {
+    const ofKey: Condition = ['t.limit_key = ?', Buffer.from(limitKey, 'utf8')];
+    if (table === 'tasks') covered.push(ofKey);
+    else if (!hasEndTimes(selection))
+      return {
+        from: ['dead_tasks t FORCE INDEX (dead_tasks_by_key)', []],
+        ranges: [...ranges, ofKey],
+        maxSorted: null,
+      };
+  }
   // USE rather than FORCE: with FORCE, MySQL estimates ranges from averages, and scans the whole index if one queue has
   // most of the rows.
   return { from: [`${table} t USE INDEX (${queueIndexes[table]})`, []], ranges, covered, maxSorted: 200_000 };

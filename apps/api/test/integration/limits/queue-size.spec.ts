@@ -192,8 +192,15 @@ describe('The backlog of a queue', () => {
       );
     await here.enqueueBatch(queue, many(1_000, { limitKey: 'flood' }));
     const { keys, ...totals } = await backlogOf(queue);
-    expect(totals).toEqual({ enqueued: 7_000, estimated: true });
-    expect([keys.length, keys[0].limitKey]).toEqual([10, 'flood']);
-    expect(Math.abs(keys[0].enqueued - 1_000)).toBeLessThan(150);
+    expect(totals).toEqual({ enqueued: 7_000, estimated: false });
+    expect(keys.map(({ enqueued }) => enqueued)).toEqual([1_000, ...many(9).map(() => 6)]);
+    expect(keys[0].limitKey).toBe('flood');
+  });
+
+  it('counts the tasks of a queue that never had a key', async () => {
+    const queue = await here.makeQueue();
+    await here.enqueueBatch(queue, many(3));
+    await here.dequeue(queue);
+    expect(await backlogOf(queue)).toEqual({ keys: [], enqueued: 2, estimated: false });
   });
 });

@@ -40,7 +40,7 @@ interface ListOptions extends PagingOptions {
   readonly limitKey?: string;
 }
 
-const keyArgument = (text: string): string => {
+export const keyArgument = (text: string): string => {
   if (text === '') throw new InvalidArgumentError('A limit key cannot be empty.');
   return text;
 };

@@ -180,13 +180,13 @@ export const showQueue = async (
 export const showBacklog = async ({ client, output }: CommandContext, queue: string): Promise<void> => {
   const backlog = await client.queues.backlog(queue);
   if (output.isJson) return await output.document(backlog);
-  const about = backlog.estimated ? 'about ' : '';
+  const bound = backlog.estimated ? 'at least ' : '';
   const keys = backlog.keys.map(({ limitKey, enqueued }): Detail => [
     'limit key',
-    `${limitKey} (${about}${counted(enqueued, 'task')})`,
+    `${limitKey} (${bound}${counted(enqueued, 'task')})`,
   ]);
   await output.details([
-    ['enqueued', `${about}${counted(backlog.enqueued, 'task')}`],
+    ['enqueued', `${bound}${counted(backlog.enqueued, 'task')}`],
     ...(keys.length === 0 ? [['limit key', 'none found'] as const] : keys),
   ]);
 };
