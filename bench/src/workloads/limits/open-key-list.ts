@@ -9,7 +9,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { SpoolClient } from '@spool/client';
 import { batchesWithin } from '@spool/contracts';
-import { percentile, type Reading, sized, tasksText } from '../../readings.js';
+import { median, type Reading, sized, tasksText } from '../../readings.js';
 import type { SpoolSide } from '../../sides/spool-side.js';
 import { startProcessorShare } from '../../task-costs.js';
 import { chosenOf, durationMsOf } from '../../variants.js';
@@ -73,7 +73,7 @@ const measure = async (
     const value = (await shareOf(asking)) - atRest;
     readings.push(
       { metric: `${reader}: CPU of the database`, unit: '% of a core', value },
-      { metric: `${reader}: median call`, unit: 'ms', value: percentile(await asking, 0.5) },
+      { metric: `${reader}: median call`, unit: 'ms', value: median(await asking) },
     );
   }
   let counted = 0;

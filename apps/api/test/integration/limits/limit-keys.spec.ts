@@ -11,7 +11,7 @@ import { countByKey } from '../../../src/store/queues/key-counts.js';
 const { spool, here } = setUpReplica();
 const slowRetries = { backoff: { type: 'fixed', initialMs: hourMs } } as const;
 
-const pathOf = (query: object) => `/v1/limit-keys?${new URLSearchParams({ ...query })}`;
+const pathOf = (query: object) => `/v1/limit-keys?${new URLSearchParams({ ...query }).toString()}`;
 const list = (query: object) => here.read(limitKeyPage, pathOf(query));
 const keysOf = async (query: object) => (await list(query)).items.map(({ limitKey }) => limitKey);
 const override = (queue: string, action: string, body: object) =>
@@ -21,7 +21,7 @@ const countFound = async (queue: string, key: string, state: string) => {
   const q = formatFilter(
     Object.entries({ queue, key, state }).map(([name, value]) => ({ key: name, value })),
   );
-  return (await spool.call('GET', `/v1/search?${new URLSearchParams({ q })}`)).body.items.length;
+  return (await spool.call('GET', `/v1/search?${new URLSearchParams({ q }).toString()}`)).body.items.length;
 };
 
 /** Gives a key tasks in every state. A type keeps each step from taking the tasks of another. */
@@ -60,6 +60,20 @@ describe('The list of limit keys', () => {
     expect(items[0].oldestReadyAt === null).toBe(isPaused);
     for (const [state, count] of Object.entries(items[0].counts))
       expect([state, await countFound(queue, limitKey, state)]).toEqual([state, count]);
+  });
+
+  it('counts reserved tasks as waiting, and the tasks that a limit keeps as ready', async () => {
+    const ahead = await here.makeQueue({ lookahead: 5 });
+    const limited = await here.makeQueue({ limits: { perKey: { maxInProgress: 1 } } });
+    const limitKey = freshName('key');
+    await here.enqueueBatch(ahead, repeat(4, { limitKey, threadId: ahead }));
+    await here.enqueueBatch(limited, repeat(3, { limitKey }));
+    for (const queue of [ahead, limited]) await here.dequeue(queue, { max: 5, lookahead: 5 });
+    expect((await list({ limitKey })).items).toMatchObject([
+      { queue: ahead, counts: { ready: 0, waiting: 3, running: 1, failing: 0 } },
+      { queue: limited, counts: { ready: 2, waiting: 0, running: 1, failing: 0 } },
+    ]);
+    expect(await countFound(ahead, limitKey, 'waiting')).toBe(3);
   });
 
   it('counts the wait of a task with a time in the past from its enqueue', async () => {
@@ -132,7 +146,7 @@ describe('The list of limit keys', () => {
     await spool.call('POST', '/v1/schedules/keyed/trigger');
     await here.enqueue(expired, { limitKey, expiresAt: '2020-01-01T00:00:00Z' });
     const { items } = await list({ limitKey });
-    expect(items.map(({ queue }) => queue).sort()).toEqual([forwarded, moved, scheduled, expired].sort());
+    expect(new Set(items.map(({ queue }) => queue))).toEqual(new Set([forwarded, moved, scheduled, expired]));
   });
 
   it('shows a caller only the keys of its queues', async () => {
