@@ -78,8 +78,10 @@ export const cause = z.object({
     thread_held: 'The thread is on hold.',
     in_progress: 'A worker is running the task `taskId`.',
     queue_paused: 'The queue is paused. If the cause has a `limitKey`, only that key of the queue is paused.',
-    no_worker_seen: 'No worker has recently asked for tasks of this queue.',
-    no_worker_for_type: 'Workers ask for tasks of this queue, but not for tasks of this type.',
+    no_worker_seen:
+      'No worker is busy in this queue, and none has asked for its tasks for half a minute. For a task that is not ready, the time is five minutes.',
+    no_worker_for_type:
+      'Workers ask for tasks of this queue, but none has asked for this type for half a minute, and no worker of this type is busy.',
     in_progress_limit:
       'The queue runs as many tasks as `maxInProgress` allows. `holders` lists some of the running tasks. If the cause has `suspect: true`, it means something else: the task is a suspect, and waits for other suspects to end.',
     rate_limit: 'The rate limit allows the next task to start at the time `until`.',

@@ -38,7 +38,7 @@ export const metricsOfInstallation = {
   spool_queue_unhandled_tasks: {
     type: 'gauge',
     labels: ['queue'],
-    help: 'The number of ready tasks whose type no worker has asked for in the last five minutes. Spool checks only the first 2,000 ready tasks.',
+    help: 'The number of ready tasks whose type no worker has asked for in the last half minute, unless such a worker is busy. Spool checks only the first 2,000 ready tasks.',
   },
   spool_queue_limit: {
     type: 'gauge',

@@ -123,7 +123,7 @@ describe('the explanation of a task', () => {
     [{ code: 'backoff', taskId: '8', until: inTwentySeconds }, 'its retry is due in 20 s'],
     [{ code: 'backoff', taskId: '7', until: inTwentySeconds }, 'task 7’s retry is due in 20 s'],
     [{ code: 'queue_paused', queue: 'orders' }, 'queue orders is paused'],
-    [{ code: 'no_worker_seen', queue: 'orders' }, 'no worker was seen on orders in the last few minutes'],
+    [{ code: 'no_worker_seen', queue: 'orders' }, 'no worker was seen on orders for at least half a minute'],
     [{ code: 'no_worker_for_type', taskId: '8', queue: 'orders' }, 'no worker asks for its type'],
     [{ code: 'no_worker_for_type', taskId: '7', queue: 'orders' }, 'no worker asks for task 7’s type'],
     [{ code: 'behind_in_thread', hidden: true }, 'it is behind a task in a queue that you may not read'],

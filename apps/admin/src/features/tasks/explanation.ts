@@ -94,8 +94,8 @@ const describeCause = (cause: Cause, context: ExplanationContext): string => {
       return `${taskLabel(cause.taskId)} waits with the less urgent priority ${cause.priority ?? ''}`;
     case 'no_worker_seen':
       return cause.queue === undefined
-        ? 'no worker was seen in the last few minutes'
-        : `no worker was seen on ${cause.queue} in the last few minutes`;
+        ? 'no worker was seen for at least half a minute'
+        : `no worker was seen on ${cause.queue} for at least half a minute`;
     case 'no_worker_for_type':
       return `no worker asks for ${possessive(cause.taskId, context)} type`;
   }
@@ -109,7 +109,12 @@ export const isEndOfKeyPause = ({ at }: NextStep, causes: readonly Cause[]): boo
   at !== undefined && causes.some(({ code, override }) => code === 'queue_paused' && override?.until === at);
 
 /** Describes when a ready task runs. Spool does not say what is ahead of a task that the caller may not read. */
-export const describeStart = ({ ahead, taskId }: NextStep, queue: string): string => {
+export const describeStart = (
+  { ahead, taskId }: NextStep,
+  queue: string,
+  causes: readonly Cause[],
+): string => {
+  if (causes.some(({ code }) => code === 'no_worker_for_type')) return 'when a worker asks for its type';
   if (ahead !== undefined) return describeTasksAhead(ahead);
   return taskId === undefined ? 'when a worker gets to it' : `as soon as a worker dequeues from ${queue}`;
 };
@@ -127,7 +132,7 @@ export const describeNextStep = (
   const isKeyPaused = causes.some(({ code, override }) => code === 'queue_paused' && override !== undefined);
   switch (next.code) {
     case 'ready':
-      return `${subjectOf(next.taskId, context)} runs ${describeStart(next, 'its queue')}.`;
+      return `${subjectOf(next.taskId, context)} runs ${describeStart(next, 'its queue', causes)}.`;
     case 'at_time':
       if (isEndOfKeyPause(next, causes))
         return `The pause ends${timeLabel(next.at, context.nowMs)}. ${unrecordedRuns}`;

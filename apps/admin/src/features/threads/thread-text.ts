@@ -126,7 +126,7 @@ export const describeHeadStep = (
 ): string => {
   switch (next.code) {
     case 'ready':
-      return `Task ${head.id} runs ${describeStart(next, head.queue)}.`;
+      return `Task ${head.id} runs ${describeStart(next, head.queue, causes)}.`;
     case 'at_time':
       return next.at === undefined
         ? `Task ${head.id} runs at its scheduled time.`
@@ -158,7 +158,7 @@ const describeIdleCause = (cause: Cause, head: TaskSummary, nowMs: number): stri
     case 'not_due':
       return `task ${head.id} is not due: its scheduled time is ${when}`;
     case 'no_worker_seen':
-      return `no worker has asked for tasks of ${queue ?? head.queue} in the last few minutes`;
+      return `no worker has asked for tasks of ${queue ?? head.queue} for at least half a minute`;
     case 'no_worker_for_type':
       return `no worker of ${queue ?? head.queue} asks for the type of task ${head.id}`;
     case 'in_progress_limit':

@@ -116,7 +116,7 @@ describe('the reason why no task is running', () => {
         { code: 'backoff', until: '2026-11-30T10:03:20.000Z' },
         { code: 'no_worker_seen', queue: 'orders' },
       ],
-      'task 4812 waits for its attempt 1, due in 20 s, and no worker has asked for tasks of orders in the last few minutes',
+      'task 4812 waits for its attempt 1, due in 20 s, and no worker has asked for tasks of orders for at least half a minute',
     ],
     [
       [{ code: 'no_worker_for_type', taskId: '4812', queue: 'orders' }],

@@ -60,7 +60,7 @@ import { readTask, readWholeTask, type TaskRecord } from '../../store/tasks/task
 import { readTasksAhead } from '../../store/tasks/tasks-ahead.js';
 import { readThread, type ThreadView } from '../../store/threads/thread-views.js';
 import { threadKeyOf } from '../../store/threads/threads.js';
-import { readRequestedTypes, WorkersSeen } from '../../store/leases/workers.js';
+import { readPresentTypes, readRequestedTypes, WorkersSeen } from '../../store/leases/workers.js';
 import { readTraceparent } from '../../telemetry/tracing.js';
 import { readFollowUpIds } from '../../store/tasks/follow-up-ids.js';
 import { ChainReader } from './chain-reader.js';
@@ -146,7 +146,9 @@ export class TasksService {
       const step =
         nextStepOfLimits(shown) ??
         toNextStepResponse(thread ?? { head: task, inProgress: null, hold: null }, caller);
-      const next = await withTasksAhead(sql, step, current);
+      // Other tasks take no turns with a task whose type nobody asks for.
+      const isUnasked = causes.some(({ code }) => code === 'no_worker_for_type');
+      const next = isUnasked ? step : await withTasksAhead(sql, step, current);
       return { state, phase, causes: [...(await causesOfHold(sql, thread, caller)), ...shown], next };
     });
   }
@@ -236,7 +238,8 @@ const causesOf = async (sql: Sql, current: TaskRecord): Promise<Cause[]> => {
   if (current.phase === 'scheduled') causes.push({ code: 'not_due', taskId, until });
   if (current.phase === 'ready')
     causes.push(...(await causesOfLimits(sql, current)), ...(await causesOfSuspect(sql, current)));
-  const requested = await readRequestedTypes(sql, current.queueId);
+  const readTypes = current.phase === 'ready' ? readPresentTypes : readRequestedTypes;
+  const requested = await readTypes(sql, current.queueId);
   if (requested === 'none') causes.push({ code: 'no_worker_seen', queue: current.queue });
   else if (requested !== 'all' && !requested.has(current.type))
     causes.push({ code: 'no_worker_for_type', taskId, queue: current.queue });

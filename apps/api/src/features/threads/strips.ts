@@ -29,7 +29,7 @@ import { readTasksInAnyState, type TaskRecord } from '../../store/tasks/task-vie
 import { readThreadFronts, type ThreadFront } from '../../store/threads/thread-fronts.js';
 import { type HoldRecord, readHolds } from '../../store/threads/thread-holds.js';
 import type { ThreadIdentity } from '../../store/threads/threads.js';
-import { readRequestedTypes } from '../../store/leases/workers.js';
+import { readPresentTypes } from '../../store/leases/workers.js';
 import { longTaskIdsOf } from './active-threads.js';
 
 export interface StripRead {
@@ -109,7 +109,7 @@ const readObstacles = async (
   // The explanation of a task reads the same, so that a thread's row and its page agree.
   const queueIds = [...new Set(ready.filter(waitsLong).map(({ queueId }) => queueId))];
   const requested = new Map(
-    await Promise.all(queueIds.map(async (id) => [id, await readRequestedTypes(sql, id)] as const)),
+    await Promise.all(queueIds.map(async (id) => [id, await readPresentTypes(sql, id)] as const)),
   );
   const reasonOf = (task: TaskRecord): Obstacle => {
     if (task.phase === 'paused') return 'paused';

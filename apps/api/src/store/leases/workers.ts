@@ -1,11 +1,13 @@
 import { Injectable } from '@nestjs/common';
-import type { UnhandledType } from '@spool/contracts';
+import { limits, type UnhandledType } from '@spool/contracts';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { secondMs } from '../../shared/time.js';
 import { fromFirstReady } from '../claim/ready-index.js';
+import { pushWorkerPrefix } from '../claim/suspects.js';
 import { textOrNull } from '../sql/column-values.js';
 import { sortedBytes } from '../sql/key-lists.js';
-import { selectEach } from '../sql/statements.js';
+import { type Prepared, selectEach } from '../sql/statements.js';
 
 /** A worker that dequeues from a queue. `types` is undefined if the worker accepts every task type. */
 interface WorkerSeen {
@@ -159,15 +161,30 @@ export type RequestedTypes = 'all' | 'none' | ReadonlySet<string | null>;
 const mostWorkers = 2_000;
 const mostTasks = 2_000;
 
+/** An idle worker asks again after the longest poll. Its call is stored a moment later. */
+export const askedWithin = `INTERVAL ${limits.waitMs / secondMs + 5} SECOND`;
+
+const selectSeenWorkers = `
+  SELECT types FROM workers FORCE INDEX (workers_by_queue)
+  WHERE queue_id = ? AND last_call_at > NOW(3) - ${seenWithin} ORDER BY last_call_at LIMIT ${mostWorkers}`;
 /**
- * Selects the distinct lists of task types that a queue's workers ask for. It groups by a hash of each list, because
+ * Selects the workers that ask for tasks or are busy. A replica that pushes stops asking while the endpoint throttles,
+ * so it counts for as long as it is listed.
+ */
+const selectPresentWorkers = `
+  SELECT /* scan: the workers and leases of one queue */ k.types FROM (
+    SELECT worker_id FROM workers FORCE INDEX (workers_by_queue)
+    WHERE queue_id = ? AND last_call_at > NOW(3) - ${seenWithin}
+      AND (last_call_at > NOW(3) - ${askedWithin} OR worker_id LIKE '${pushWorkerPrefix}%')
+    UNION
+    SELECT worker_id FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id = ?) p
+  STRAIGHT_JOIN workers k FORCE INDEX (PRIMARY) ON k.worker_id = p.worker_id AND k.queue_id = ? LIMIT ${mostWorkers}`;
+/**
+ * Selects the distinct lists of task types that some workers ask for. It groups by a hash of each list, because
  * GROUP BY may compare only a prefix of long strings.
  */
-const selectRequestedTypes = `
-  SELECT MIN(w.types) AS types, COUNT(*) AS workers FROM (
-    SELECT types FROM workers FORCE INDEX (workers_by_queue)
-    WHERE queue_id = ? AND last_call_at > NOW(3) - ${seenWithin} ORDER BY last_call_at LIMIT ?) w
-  GROUP BY SHA2(w.types, 256)`;
+const selectTypesOf = (workers: string): string =>
+  `SELECT MIN(w.types) AS types, COUNT(*) AS workers FROM (${workers}) w GROUP BY SHA2(w.types, 256)`;
 const selectRunningTypes = `
   SELECT DISTINCT t.type FROM (SELECT task_id FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id = ? LIMIT ?) l
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id`;
@@ -187,14 +204,18 @@ interface TypeRow {
 }
 
 /**
- * Returns the task types that workers asked for in the last five minutes, or `all` if there are too many workers to
- * read. The types of running tasks are included, because a worker that is busy with a long task does not dequeue.
+ * Returns the task types of some workers, or `all` if there are too many workers to read. The types of running tasks
+ * are included, because a worker that is busy with a long task does not dequeue.
  */
-export const readRequestedTypes = async (sql: Sql, queueId: number): Promise<RequestedTypes> => {
-  const rows = await sql.rows<{ types: string | null; workers: number | string }>(selectRequestedTypes, [
-    queueId,
-    mostWorkers,
-  ]);
+const readTypesOf = async (
+  sql: Sql,
+  queueId: number,
+  [select, parameters]: Prepared,
+): Promise<RequestedTypes> => {
+  const rows = await sql.rows<{ types: string | null; workers: number | string }>(
+    selectTypesOf(select),
+    parameters,
+  );
   if (rows.length === 0) return 'none';
   const workers = rows.reduce((sum, row) => sum + Number(row.workers), 0);
   if (workers >= mostWorkers || rows.some(({ types }) => types === null)) return 'all';
@@ -202,6 +223,19 @@ export const readRequestedTypes = async (sql: Sql, queueId: number): Promise<Req
   const listed = rows.flatMap(({ types }) => JSON.parse(types ?? '[]') as (string | null)[]);
   const running = await sql.rows<{ type: Buffer | null }>(selectRunningTypes, [queueId, mostTasks]);
   return new Set([...listed, ...running.map(({ type }) => textOrNull(type))]);
+};
+
+/** Returns the task types of the workers that have asked in the last half minute, or that are busy. */
+export const readPresentTypes = (sql: Sql, queueId: number): Promise<RequestedTypes> =>
+  readTypesOf(sql, queueId, [selectPresentWorkers, [queueId, queueId, queueId]]);
+
+/**
+ * Like {@link readPresentTypes}, but if no worker is present, those of the last five minutes count. A restart of all
+ * workers therefore raises no alert.
+ */
+export const readRequestedTypes = async (sql: Sql, queueId: number): Promise<RequestedTypes> => {
+  const present = await readPresentTypes(sql, queueId);
+  return present === 'none' ? await readTypesOf(sql, queueId, [selectSeenWorkers, [queueId]]) : present;
 };
 
 /** Counts the parked tasks of other types than `requested`. It goes by type, because one lane can hide all others. */

@@ -13,7 +13,7 @@ import { countLateSchedules } from '../schedules/schedules.js';
 import { readClock } from '../sql/clock.js';
 import { selectEach } from '../sql/statements.js';
 import { countHolds, type HoldCounts, noHolds } from '../threads/thread-holds.js';
-import { readUnhandledTypes } from '../leases/workers.js';
+import { askedWithin, readUnhandledTypes } from '../leases/workers.js';
 
 /** The number of a queue's tasks in each phase. The keys are the phase names used in metrics. */
 export interface PhaseCounts {
@@ -89,7 +89,7 @@ const walkQueue = (inLanes: string): string => `
       SELECT attempt FROM tasks FORCE INDEX (tasks_ready)
       WHERE queue_id = ? AND ${inLanes} AND ready_at > NOW(3) LIMIT ?) f) AS future,
     (SELECT CONCAT(COUNT(*), ':', COALESCE(SUM(takes_all), 0)) FROM (
-      SELECT types IS NULL AS takes_all FROM workers FORCE INDEX (workers_by_queue)
+      SELECT types IS NULL AND last_call_at > NOW(3) - ${askedWithin} AS takes_all FROM workers FORCE INDEX (workers_by_queue)
       WHERE queue_id = ? AND last_call_at > NOW(3) - INTERVAL 5 MINUTE LIMIT ?) w) AS workers`;
 /**
  * Selects the run time of the oldest leases whose threads have other tasks waiting. Lease tokens increase over time, so

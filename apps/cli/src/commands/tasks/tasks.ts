@@ -179,6 +179,8 @@ export const describeRun = ({ state, causes, next }: Explanation): string => {
   if (state === 'IN_PROGRESS') return 'now';
   const pauses = causes.filter(({ code }) => code === 'queue_paused');
   if (next.code === 'after_resume' && pauses.length > 0) return describeResume(pauses);
+  if (next.code === 'ready' && causes.some(({ code }) => code === 'no_worker_for_type'))
+    return 'when a worker asks for its type';
   const waitsAsSuspect = next.code === 'after_slot' && causes.some(({ suspect }) => suspect === true);
   return waitsAsSuspect ? 'when a worker without a suspect dequeues' : describeNextStep(next);
 };
@@ -220,7 +222,7 @@ const describeCause = (cause: Cause, id: string): string => {
     case 'less_urgent_head':
       return `It is more urgent than task ${taskId ?? ''}, which waits with priority ${cause.priority ?? ''}.`;
     case 'no_worker_seen':
-      return `No worker has dequeued from ${queue ?? 'the queue'} in the last minutes.`;
+      return `No worker has dequeued from ${queue ?? 'the queue'} for at least half a minute.`;
     case 'no_worker_for_type':
       return `No worker of ${queue ?? 'the queue'} asks for the type of task ${taskId ?? ''}.`;
     default:
