@@ -1,4 +1,5 @@
 import { expect, it } from '@jest/globals';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
 import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { hourMs, TaskCalls } from '@spool/test-bed/support/task-calls.js';
@@ -20,6 +21,31 @@ it('The command line folds an outage, and counts attempts by worker and expired 
   expect(workers).toMatch(/^WORKER +LEASES +LAST CALL +QUEUES +COMPLETED +FAILED$/m);
   expect(workers).toMatch(/pod-2 +0 .* 0 +12$/m);
   expect(await print('queues', 'show', 'codes')).toMatch(/expired in 24 h:? +60/);
+});
+
+it('The command line names the keys of an error, and a type that has lost its worker', async () => {
+  const calls = new TaskCalls(spool.call);
+  const queue = await calls.makeQueue();
+  const print = async (...words: string[]) => (await cli.run(words)).stdout;
+  await calls.enqueueBatch(
+    queue,
+    ['acme', 'acme', 'globex'].map((limitKey) => ({ limitKey })),
+  );
+  const error = { type: 'HTTP_503', message: 'Service Unavailable' };
+  await calls.fail(await calls.dequeue(queue, { workerId: 'old', max: 3 }), { error, retryable: false });
+  expect(await print('dead', 'groups', '--queue', queue)).toContain('2 keys, most often acme');
+  expect(await print('queues', 'show', queue)).toContain('2 keys, most often acme');
+
+  await calls.dequeue(queue, { workerId: 'new', types: ['sync-account'] });
+  await spool.call('GET', '/v1/workers');
+  await byHand(spool, 'UPDATE workers SET last_call_at = NOW(3) - INTERVAL 40 SECOND WHERE worker_id = ?', [
+    'old',
+  ]);
+  const [task] = await calls.enqueueBatch(
+    queue,
+    ['acme', 'globex'].map((limitKey) => ({ type: 'sync', limitKey })),
+  );
+  expect(await print('tasks', 'explain', task?.id ?? '')).toContain('when a worker asks for its type');
 });
 
 it('The command line manages channels and silences', async () => {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { deadFilterText, groupFilterText } from './dead-search.js';
 import { paragraphs } from './descriptions.js';
+import { errorKeys } from './error-keys.js';
 import { headline, rootCause, sharedText } from './listed-error.js';
 import { jsonText } from './json.js';
 import { limits } from './limits.js';
@@ -197,6 +198,11 @@ export const deadTaskGroup = z.object({
     .describe('That of the sample task. A group that mixes several causes has none.'),
   headline,
   sharedText,
+  limitKeys: errorKeys
+    .optional()
+    .describe(
+      'The limit keys of the dead tasks, if they have any. Spool counts the newest 10,000 tasks of a response.',
+    ),
   deathsPerHour: z
     .array(z.int())
     .length(limits.groupHours)
@@ -322,7 +328,7 @@ export const deadTaskRoutes = {
     action: 'dead-task-group.update',
     summary: 'Resolve or reopen an error group',
     description: paragraphs(
-      'For a key without the scope `read`, the response has an empty `message`, and no `rootCause`, `headline` or `sharedText`.',
+      'For a key without the scope `read`, the response has an empty `message`, and no `rootCause`, `headline`, `sharedText` or `limitKeys`.',
     ),
     params: groupParams,
     query: noMembers,

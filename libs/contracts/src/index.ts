@@ -11,6 +11,7 @@ export * from './dead-task.js';
 export * from './declaration.js';
 export * from './error-analysis/index.js';
 export * from './exact-name.js';
+export * from './error-keys.js';
 export * from './explanation.js';
 export * from './forecast.js';
 export * from './idempotency-key.js';

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { severalQueues } from './dead-task.js';
 import { meaningsOf, paragraphs } from './descriptions.js';
+import { errorKeys } from './error-keys.js';
 import { headline, sharedText } from './listed-error.js';
 import { limits } from './limits.js';
 import { pageOf } from './paging.js';
@@ -67,6 +68,9 @@ export const healthProblem = z.object({
   ),
   sharedText,
   errorType: z.string().optional().describe('The type of the error of `headline`, if it has one.'),
+  limitKeys: errorKeys
+    .optional()
+    .describe('The limit keys that have the error of `message`, if there are any.'),
   numbers: z.record(z.string(), z.number()).describe('The numbers that `message` mentions, by name.'),
   isAtLeast: z
     .boolean()
@@ -101,6 +105,8 @@ export type HealthProblem = z.infer<typeof healthProblem>;
 
 /** In the message of a problem, a task's error follows these words. */
 export const lastErrorWords = ' Last error: ';
+/** These words take their place if the problem counts several errors. */
+export const mostFrequentErrorWords = ' Most frequent error: ';
 
 /** A problem with the others that have the same cause. */
 export interface ProblemFold {

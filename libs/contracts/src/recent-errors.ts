@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { paragraphs } from './descriptions.js';
+import { errorKeys } from './error-keys.js';
 import { headline, rootCause, sharedText } from './listed-error.js';
 import { limits } from './limits.js';
 import { noMembers, route } from './route.js';
@@ -19,6 +20,9 @@ export const recentError = z.object({
   rootCause: rootCause.optional().describe('The innermost error in the stack trace of the latest attempt.'),
   headline,
   sharedText,
+  limitKeys: errorKeys
+    .optional()
+    .describe('The limit keys of the failed attempts, if they have any. Spool counts up to 50 keys.'),
   group: z
     .string()
     .optional()

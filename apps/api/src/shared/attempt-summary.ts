@@ -1,8 +1,9 @@
 /**
  * A size-limited summary of how a queue's latest attempts ended. Summaries from replicas can be merged in any order.
  */
-import { errorSummary, limits, type RootCause } from '@spool/contracts';
-import { dayMs } from './time.js';
+import { type ErrorKeys, errorSummary, limits, type RootCause } from '@spool/contracts';
+import { countsOfFailure, type ErrorCounts, mergeCounts, mostFrequentSince } from './error-counts.js';
+import { dayMs, minuteMs } from './time.js';
 
 /** What lists show in place of an error's own type and message. */
 export interface ListedCause {
@@ -22,13 +23,25 @@ export interface ListedError extends ListedCause {
   readonly message: string;
 }
 
+/** An error that a problem quotes for many tasks or attempts. */
+export interface QuotedError extends ListedError {
+  readonly limitKeys?: ErrorKeys | undefined;
+  /** Whether the problem also counts other, rarer errors. */
+  readonly isOneOfSeveral?: boolean | undefined;
+}
+
 export interface AttemptMark {
   readonly taskId: string;
   readonly atMs: number;
 }
 
+/** A failed attempt, with the limit key of its task. */
+export interface FailureMark extends AttemptMark {
+  readonly limitKey?: string | null | undefined;
+}
+
 /** The failures with the same error. The task, time and text are those of the latest failure. */
-export interface ErrorTally extends AttemptMark, ListedError {
+export interface ErrorTally extends AttemptMark, ListedError, ErrorCounts {
   /** Equal for errors that differ only in values, such as ids and names. */
   readonly key: string;
   /** The error group of the latest failure. A stored tally may lack it. */
@@ -122,16 +135,23 @@ const joined = (runs: readonly (Streak & { readonly atMs: number })[]): Streak |
     return { count: sum.count + count, sinceMs: Math.min(sum.sinceMs, sinceMs) };
   }, null);
 
+/** Keeps the latest errors. The most frequent one of the last ten minutes stays, however many others follow it. */
+const keptErrors = (errors: readonly ErrorTally[]): ErrorTally[] => {
+  const [largest] = mostFrequentSince(errors, (errors[0]?.atMs ?? 0) - 10 * minuteMs);
+  const others = errors.filter((error) => error !== largest).slice(0, limits.recentErrorsPerQueue - 1);
+  return errors.filter((error) => error === largest || others.includes(error));
+};
+
 const mergeErrors = (tallies: readonly ErrorTally[]): ErrorTally[] =>
-  [...Map.groupBy(newestFirst(tallies, Infinity), ({ key }) => key).values()]
-    .slice(0, limits.recentErrorsPerQueue)
-    .flatMap((alike) => {
+  keptErrors(
+    [...Map.groupBy(newestFirst(tallies, Infinity), ({ key }) => key).values()].flatMap((alike) => {
       const [latest] = alike;
       const sum = joined(alike.map(({ count, firstAtMs, atMs }) => ({ count, sinceMs: firstAtMs, atMs })));
-      return latest === undefined || sum === null
-        ? []
-        : { ...latest, count: sum.count, firstAtMs: sum.sinceMs };
-    });
+      if (latest === undefined || sum === null) return [];
+      const counts = mergeCounts(alike.filter(({ atMs }) => atMs >= sum.sinceMs));
+      return { ...latest, ...counts, count: sum.count, firstAtMs: sum.sinceMs };
+    }),
+  );
 
 const mergeFailures = (all: readonly Failures[], lastCompletedAtMs: number | null): Failures => {
   const streaks = all.flatMap((failures) => {
@@ -157,7 +177,7 @@ export const namedError = (error: ListedError): ListedError => {
 
 /** The summary of one failed attempt. */
 export const summaryOfFailure = (
-  { taskId, atMs }: AttemptMark,
+  { taskId, atMs, limitKey }: FailureMark,
   { key, group, ...error }: ListedError & Pick<ErrorTally, 'key' | 'group'>,
   isUnkeptDeath: boolean,
 ): AttemptSummary => ({
@@ -165,7 +185,18 @@ export const summaryOfFailure = (
   failures: {
     streak: { count: 1, sinceMs: atMs },
     latest: [{ taskId, atMs }],
-    errors: [{ taskId, atMs, key, group, count: 1, firstAtMs: atMs, ...error }],
+    errors: [
+      {
+        taskId,
+        atMs,
+        key,
+        group,
+        count: 1,
+        firstAtMs: atMs,
+        ...countsOfFailure({ taskId, atMs, limitKey }, isUnkeptDeath),
+        ...error,
+      },
+    ],
     unkeptDeath: isUnkeptDeath ? { taskId, atMs, ...namedError(error) } : null,
   },
 });

@@ -92,3 +92,7 @@ export const fingerprintOf = (error: ErrorTraits): string => {
     .subarray(0, fingerprintBytes)
     .toString('hex');
 };
+
+/** Equal for errors that differ only in values, such as ids and names, wherever they were thrown. */
+export const errorKeyOf = ({ type, message }: Pick<ErrorTraits, 'type' | 'message'>): string =>
+  fingerprintOf({ queue: '', type, message, stack: null });

@@ -27,8 +27,13 @@ const rowOfGroup = (group: DeadTaskGroup): ErrorRow => ({
   lastAt: group.lastSeenAt,
 });
 
-const withAttempts = (row: ErrorRow, { count, taskId, firstAt, lastAt }: RecentError): ErrorRow => ({
+const withAttempts = (
+  row: ErrorRow,
+  { count, taskId, firstAt, lastAt, limitKeys }: RecentError,
+): ErrorRow => ({
   ...row,
+  // The tasks of some keys may be dead while those of others still retry.
+  limitKeys: (limitKeys?.count ?? 0) > (row.limitKeys?.count ?? 0) ? limitKeys : row.limitKeys,
   attempts: (row.attempts ?? 0) + count,
   firstAt: firstAt < row.firstAt ? firstAt : row.firstAt,
   ...(lastAt > row.lastAt ? { taskId, lastAt } : {}),

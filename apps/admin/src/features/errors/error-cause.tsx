@@ -1,4 +1,11 @@
-import { errorSummary, parseTrace, rootCauseOf, withoutPackage, type RootCause } from '@spool/contracts';
+import {
+  describeErrorKeys,
+  errorSummary,
+  parseTrace,
+  rootCauseOf,
+  withoutPackage,
+  type RootCause,
+} from '@spool/contracts';
 import { useMemo, useState } from 'react';
 import { CopyText } from '../../ui/buttons/buttons.js';
 import type { Column } from '../../ui/tables/columns.js';
@@ -40,13 +47,13 @@ const functionsOf = (cause: Cause): string =>
     .flatMap((name) => (name === undefined ? [] : withoutPackage(name)))
     .join(' from ');
 
-/** An error for a row: why it happened, and then more quietly its class and its function. */
-const CauseLines = ({ cause }: { readonly cause: Cause }) => {
+/** An error for a row: why it happened, and then more quietly its keys, its class and its function. */
+const CauseLines = ({ cause, keys }: { readonly cause: Cause; readonly keys: string }) => {
   const type = shortTypeOf(cause.type ?? '');
   const [headline = '', ...more] = namesOfError(cause.headline || type, cause.sharedText);
   const where = functionsOf(cause) || (cause.place ?? '');
   const place = [headline === type ? '' : type, where && `in ${where}`].filter(Boolean).join(' ');
-  const origin = [...more, place].filter(Boolean).join(' · ');
+  const origin = [keys, ...more, place].filter(Boolean).join(' · ');
   const title = [...new Set([headline, ...more, errorSummary(cause.message)])].join('\n').trim();
   return (
     <>
@@ -54,7 +61,7 @@ const CauseLines = ({ cause }: { readonly cause: Cause }) => {
       {origin !== '' && (
         <IsolatedText
           className="error-origin faint"
-          title={[cause.type, where].filter(Boolean).join(' in ')}
+          title={[keys, [cause.type, where].filter(Boolean).join(' in ')].filter(Boolean).join('\n')}
           text={origin}
         />
       )}
@@ -139,16 +146,17 @@ export const ErrorAbove = () => <span className="faint">The error above</span>;
 
 /** An error by its root cause. A row leads with the headline, and a page also has the message and the trace. */
 export const ErrorCause = ({ compact = false, inline = false, ...listed }: ErrorCauseProps) => {
-  const { error, rootCause, headline, sharedText } = listed;
+  const { error, rootCause, headline, sharedText, limitKeys } = listed;
+  const keys = limitKeys === undefined ? '' : describeErrorKeys(limitKeys);
   const { type, message, stack } = error;
   const cause = useMemo(
     () => findCause({ error: { type, message, stack }, rootCause, headline, sharedText }),
     [type, message, stack, rootCause, headline, sharedText],
   );
-  if (inline) return <CauseLines cause={cause} />;
+  if (inline) return <CauseLines cause={cause} keys={keys} />;
   return compact ? (
     <span className="error-lines">
-      <CauseLines cause={cause} />
+      <CauseLines cause={cause} keys={keys} />
     </span>
   ) : (
     <CauseBlock error={error} cause={cause} />

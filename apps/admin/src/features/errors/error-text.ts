@@ -1,6 +1,7 @@
 /** The words by which a list names an error. */
 import {
   errorHeadline,
+  type ErrorKeys,
   type HeadlineSample,
   type OperationGroup,
   type RootCause,
@@ -22,9 +23,11 @@ export interface ListedError {
   readonly headline?: string | undefined;
   /** What several tasks have in common, if the headline may be true of only one of them. */
   readonly sharedText?: string | undefined;
+  readonly limitKeys?: ErrorKeys | undefined;
 }
 
-type Group = Pick<OperationGroup, 'errorType' | 'message' | 'rootCause' | 'headline' | 'sharedText'>;
+type Group = Pick<OperationGroup, 'errorType' | 'message' | 'rootCause' | 'headline' | 'sharedText'> &
+  Pick<ListedError, 'limitKeys'>;
 
 /** The error that stands for an unknown number of a group's tasks, whose reasons may differ. */
 export const sharedErrorOf = (group: Group | ListedError): ListedError => ({
@@ -32,6 +35,7 @@ export const sharedErrorOf = (group: Group | ListedError): ListedError => ({
   rootCause: group.rootCause,
   headline: group.headline,
   sharedText: group.sharedText,
+  limitKeys: group.limitKeys,
 });
 
 /** The error that stands for `tasks` tasks. It needs no shared text if all of them are known to have its headline. */

@@ -30,11 +30,12 @@ export const ErrorProblem = ({
   children,
 }: ErrorProblemProps) => {
   const [isOpen, setOpen] = useState(false);
-  const { title, facts, error } = headlineOf(problem);
+  const { title, facts, error, keys } = headlineOf(problem);
   const type = shortTypeOf(problem.errorType ?? '');
   const figures = [
     title,
     facts,
+    keys,
     hasRecurred ? 'came back after it was resolved' : '',
     type === error ? '' : type,
   ]

@@ -1,4 +1,10 @@
-import { counted, formatCount, type HealthProblem, type HealthProblemKind } from '@spool/contracts';
+import {
+  counted,
+  describeErrorKeys,
+  formatCount,
+  type HealthProblem,
+  type HealthProblemKind,
+} from '@spool/contracts';
 import { formatDuration } from '../../ui/format.js';
 import { namesOfError, shortTypeOf } from '../errors/error-text.js';
 
@@ -121,12 +127,13 @@ const writers: Readonly<Record<HealthProblemKind, Writer>> = {
 export const headlineOf = (problem: HealthProblem) => {
   // A newer replica can report a kind that this console does not know.
   if (!Object.hasOwn(writers, problem.kind))
-    return { title: 'Problem', facts: '', error: '', detail: problem.message };
+    return { title: 'Problem', facts: '', error: '', keys: '', detail: problem.message };
   const [title, facts] = writers[problem.kind]((name) => problem.numbers[name] ?? 0, problem);
   const error = errorOf(problem);
   const type = shortTypeOf(problem.errorType ?? '');
-  const detail = [facts, error, error === '' || error === type ? '' : type]
+  const keys = problem.limitKeys === undefined ? '' : describeErrorKeys(problem.limitKeys);
+  const detail = [facts, error, keys, error === '' || error === type ? '' : type]
     .filter((part) => part !== '')
     .join(' · ');
-  return { title, facts, error, detail: detail || problem.message };
+  return { title, facts, error, keys, detail: detail || problem.message };
 };

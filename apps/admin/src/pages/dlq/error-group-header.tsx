@@ -1,5 +1,5 @@
 import { Textarea } from '@mantine/core';
-import { counted, type DeadTaskGroup, formatCount } from '@spool/contracts';
+import { counted, type DeadTaskGroup, describeErrorKeys, formatCount } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useErrorGroup, useReopenGroup, useResolveGroup } from '../../api/dead-tasks.js';
@@ -109,6 +109,7 @@ const GroupSummary = ({ group, ...filter }: GroupProps & FilterProps) => {
           <strong>{counted(count, 'task')}</strong> dead
           {threads > 0 && `, in ${counted(threads, 'thread')}`}
         </span>
+        {group.limitKeys !== undefined && <IsolatedText text={describeErrorKeys(group.limitKeys)} />}
         <span>
           first <RelativeTime at={firstSeenAt} />, last <RelativeTime at={lastSeenAt} />
         </span>

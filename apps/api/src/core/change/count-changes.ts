@@ -63,8 +63,8 @@ export const recordStats = ({
 }: Work): void => {
   for (const change of changes) {
     if (change.kind !== 'completed' && !hasFailed(change)) continue;
-    const { queueId, lease, sharedRunMs } = change.task;
-    const mark = { taskId: change.id, atMs: locked.nowMs };
+    const { queueId, lease, sharedRunMs, limitKey } = change.task;
+    const mark = { taskId: change.id, atMs: locked.nowMs, limitKey };
     // An expired task dies without an attempt. Record its error only if alerts cannot rely on finding it in the DLQ.
     if (change.kind === 'dead' && lease === null) {
       stats.add(queueId, 'died');

@@ -1,14 +1,14 @@
 import type { RootCause } from '@spool/contracts';
 import {
-  type AttemptMark,
   type AttemptSummary,
+  type FailureMark,
   listedMessage,
   mergeSummaries,
   noAttempts,
   type PushAnswer,
   summaryOfFailure,
 } from '../../shared/attempt-summary.js';
-import { type ErrorTraits, fingerprintOf } from '../../shared/error-fingerprint.js';
+import { errorKeyOf, type ErrorTraits, fingerprintOf } from '../../shared/error-fingerprint.js';
 import { listedCauseOf } from '../../shared/listed-cause.js';
 
 /** A queue's summaries are merged into one when this many have accumulated. */
@@ -46,7 +46,7 @@ export class UnwrittenAttempts {
    */
   addFailure(
     queueId: number,
-    mark: AttemptMark,
+    mark: FailureMark,
     error: ErrorTraits & { readonly group?: string },
     isUnkeptDeath: boolean,
   ): void {
@@ -55,8 +55,7 @@ export class UnwrittenAttempts {
     const rootCause = briefCauseOf(cause);
     const isWrapped =
       rootCause !== undefined && (rootCause.type !== reported.type || rootCause.message !== reported.message);
-    const { type, message } = isWrapped ? rootCause : error;
-    const key = fingerprintOf({ queue: '', type, message, stack: null });
+    const key = errorKeyOf(isWrapped ? rootCause : error);
     const listed = { key, group: error.group ?? fingerprintOf(error), ...reported, rootCause, ...texts };
     this.add(queueId, summaryOfFailure(mark, listed, isUnkeptDeath));
   }

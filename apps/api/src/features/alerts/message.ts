@@ -7,6 +7,7 @@ import {
   type HealthProblemKind,
   type HealthProblemSeverity,
   lastErrorWords,
+  mostFrequentErrorWords,
   limits,
 } from '@spool/contracts';
 import { isoTime } from '../../shared/time.js';
@@ -119,18 +120,22 @@ const itemOf = (item: NewsItem, baseUrl: string): MessageItem => ({
   moreProblems: Math.max(0, item.problems.length - limits.problemsPerAlert),
 });
 
+const errorWords = new RegExp(
+  ` The (?:most frequent )?error affects |${lastErrorWords}|${mostFrequentErrorWords}`,
+);
+
 /**
- * Removes task error texts from an item. For an error group, the problem's message begins with the error text, so that
- * message is replaced entirely.
+ * Removes task error texts and their keys from an item. For an error group, the problem's message begins with the error
+ * text, so that message is replaced entirely.
  */
 export const withoutErrors = (item: MessageItem): MessageItem => ({
   ...item,
-  problems: item.problems.map((problem) => ({
+  problems: item.problems.map(({ limitKeys: _limitKeys, ...problem }) => ({
     ...problem,
     message:
       problem.subject.type === 'dead-task-group'
         ? `${titles[problem.kind]} in ${problem.queue}.`
-        : (problem.message.split(lastErrorWords, 1)[0] ?? ''),
+        : (problem.message.split(errorWords, 1)[0] ?? ''),
   })),
 });
 

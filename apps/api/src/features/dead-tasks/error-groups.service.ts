@@ -30,6 +30,7 @@ import {
   readGroupHours,
   storeGroupStatus,
 } from '../../store/dead-tasks/error-groups.js';
+import { readKeysOfGroups } from '../../store/monitoring/error-keys.js';
 import { hidePending } from '../../store/operations/pending-operations.js';
 import { readClock } from '../../store/sql/clock.js';
 import { groupsWithRootCauses } from '../../store/dead-tasks/death-errors.js';
@@ -137,7 +138,11 @@ export class ErrorGroupsService {
   }
 }
 
-const withoutError = (group: DeadTaskGroup): DeadTaskGroup => ({ ...group, ...hiddenError });
+const withoutError = (group: DeadTaskGroup): DeadTaskGroup => ({
+  ...group,
+  ...hiddenError,
+  limitKeys: undefined,
+});
 
 const groupNotFound = (group: string): SpoolError =>
   new SpoolError('not_found', `There is no group "${group}" of dead tasks.`);
@@ -155,6 +160,7 @@ const toGroupResponses = async (sql: Sql, records: readonly ErrorGroupRecord[]):
     records.map(({ group }) => group),
     firstHourMs,
   );
+  const keys = await readKeysOfGroups(sql, records);
   const groups = records.map((record) => ({
     group: record.group,
     queue: record.queue,
@@ -162,6 +168,7 @@ const toGroupResponses = async (sql: Sql, records: readonly ErrorGroupRecord[]):
     message: errorSummary(record.message),
     count: record.count,
     threads: record.threads,
+    limitKeys: keys.get(record.group),
     sampleTaskId: record.sampleTaskId,
     firstSeenAt: isoTime(record.firstSeenAtMs),
     lastSeenAt: isoTime(record.lastSeenAtMs),

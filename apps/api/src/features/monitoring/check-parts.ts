@@ -1,5 +1,7 @@
 /** Helpers shared by the problem checks. */
 import type { HealthProblem } from '@spool/contracts';
+import type { ErrorTally, QuotedError } from '../../shared/attempt-summary.js';
+import { mostFrequentSince } from '../../shared/error-counts.js';
 import { hourMs, isoTime } from '../../shared/time.js';
 import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { presentMs } from '../../store/monitoring/queue-flows.js';
@@ -35,6 +37,15 @@ export const hasRecovered = ({ attempts }: QueueFacts, lastAtMs: number, nowMs: 
 /** When an attempt of a queue last failed, if that is recorded. */
 export const lastFailureMsOf = ({ attempts }: QueueFacts): number | undefined =>
   attempts.failures?.latest[0]?.atMs;
+
+/** The error of most of a queue's failed attempts since a time, if any is recorded. */
+export const errorSince = (
+  { attempts }: QueueFacts,
+  sinceMs: number,
+): (ErrorTally & QuotedError) | undefined => {
+  const [error, ...others] = mostFrequentSince(attempts.failures?.errors ?? [], sinceMs);
+  return error && { ...error, isOneOfSeveral: others.length > 0 };
+};
 
 /** When a problem began. This is never before the queue was created, even if its tasks were scheduled earlier. */
 export const sinceOf = ({ ageMs }: QueueFacts, nowMs: number, lastedMs: number): string =>

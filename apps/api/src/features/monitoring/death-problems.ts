@@ -1,17 +1,13 @@
 /** Finds problems related to dead tasks. */
 import { counted, formatCount, type HealthProblem } from '@spool/contracts';
-import {
-  type AttemptMark,
-  dyingMs,
-  type ListedError,
-  namedError,
-  streakOf,
-} from '../../shared/attempt-summary.js';
+import { dyingMs, namedError, type QuotedError, streakOf } from '../../shared/attempt-summary.js';
+import { failuresSince } from '../../shared/error-counts.js';
 import { hourMs, isoTime, minuteMs } from '../../shared/time.js';
+import { flowMs } from '../../store/monitoring/queue-flows.js';
 import type { ErrorFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
-import { type Check, hasRecovered, ofQueue, sumOf } from './check-parts.js';
+import { type Check, errorSince, hasRecovered, ofQueue, sumOf } from './check-parts.js';
 import { leastFailures, leastOutageMs } from './failing-attempts.js';
-import { errorText, headlineMembers, inWords, lastErrorText } from './problem-words.js';
+import { errorText, headlineMembers, inWords, keysText, quoteText } from './problem-words.js';
 
 /** An error that has not occurred for this long has stopped, even if no task has completed since. */
 const stoppedErrorMs = 10 * minuteMs;
@@ -36,59 +32,76 @@ const unendedFailuresOf = ({ attempts, flow, deadToLookAt }: QueueFacts, diedAtM
   return hasLasted || hasOnlyDeaths ? streak.count : 0;
 };
 
+/** What a `dead-tasks` problem counts, and the error of most of that. */
+interface Deaths extends Pick<HealthProblem, 'severity' | 'numbers'> {
+  readonly text: string;
+  readonly error: QuotedError | null;
+}
+
 /** Upgrades a `dead-tasks` problem to critical if the queue completes no tasks, or nearly none. */
-const asOutage = (
-  queue: QueueFacts,
-  error: Pick<ListedError, 'type' | 'message'> | null | undefined,
-  nowMs: number,
-): Partial<Pick<HealthProblem, 'severity' | 'message' | 'numbers'>> => {
+const asOutage = (queue: QueueFacts, error: QuotedError | null, nowMs: number): Deaths | null => {
   const { name, flow, attempts, newestDeadAtMs, deadToLookAt } = queue;
   const diedAtMs = Math.max(newestDeadAtMs ?? 0, attempts.failures?.unkeptDeath?.atMs ?? 0);
-  if (hasRecovered(queue, diedAtMs, nowMs)) return {};
+  if (hasRecovered(queue, diedAtMs, nowMs)) return null;
   const completed = flow.finished - flow.died;
   const numbers = { deadTasks: deadToLookAt, recentDeaths: flow.died, recentCompletions: completed };
   if (flow.died >= Math.max(leastOutageDeaths, flow.finished * outageDeathPart))
     return {
       severity: 'critical',
-      message:
+      text:
         `${counted(flow.died, 'task')} of ${name} died in the last ten minutes, and ` +
-        `${completed === 0 ? 'none' : `only ${formatCount(completed)}`} completed.${lastErrorText(error)}`,
+        `${completed === 0 ? 'none' : `only ${formatCount(completed)}`} completed.`,
+      error: queue.recentDeathError ?? error,
       numbers,
     };
   const failedAttempts = unendedFailuresOf(queue, diedAtMs);
-  if (failedAttempts === 0) return {};
+  if (failedAttempts === 0) return null;
+  const streak = streakOf(attempts.failures, attempts.lastCompletedAtMs);
   return {
     severity: 'critical',
-    message:
+    text:
       `The last ${counted(failedAttempts, 'attempt')} of ${name} failed. A task died ` +
-      `${inWords(Math.max(0, nowMs - diedAtMs))} ago, and none has completed since.${lastErrorText(error)}`,
+      `${inWords(Math.max(0, nowMs - diedAtMs))} ago, and none has completed since.`,
+    error: errorSince(queue, streak?.sinceMs ?? diedAtMs) ?? error,
     numbers: { ...numbers, failedAttempts },
   };
 };
 
-/** The stored death has no headline, but the tally of its error has one while the death is its latest failure. */
-const unkeptDeathOf = ({ attempts: { failures } }: QueueFacts): (AttemptMark & ListedError) | null => {
-  const death = failures?.unkeptDeath ?? null;
-  if (death === null) return null;
-  const tally = failures?.errors.find(({ taskId, atMs }) => taskId === death.taskId && atMs === death.atMs);
-  return { ...death, headline: tally?.headline, sharedText: tally?.sharedText };
+/** The error of most recent deaths that the DLQ does not keep. If no tally has any, it is that of the last one. */
+const unkeptErrorOf = ({ attempts: { failures } }: QueueFacts, nowMs: number): QuotedError | null => {
+  const [most, ...others] = (failures?.errors ?? [])
+    .map((error) => ({
+      error,
+      deaths: (failuresSince(error, nowMs - flowMs) * (error.unkeptDeaths ?? 0)) / error.count,
+    }))
+    .filter(({ deaths }) => deaths > 0)
+    .sort((left, right) => right.deaths - left.deaths);
+  if (most === undefined) return failures?.unkeptDeath ?? null;
+  return { ...most.error, isOneOfSeveral: others.length > 0 };
 };
+
+const ofDeaths = (queue: QueueFacts, sinceMs: number, { text, error, ...rest }: Deaths): HealthProblem =>
+  ofQueue(queue, {
+    kind: 'dead-tasks',
+    since: isoTime(sinceMs),
+    message: `${text}${quoteText(error)}`,
+    ...headlineMembers(error),
+    ...rest,
+  });
 
 export const findDeadTasks: Check = ({ queues, nowMs }) =>
   queues.flatMap((queue) => {
     const { deadToLookAt, oldestDeadAtMs } = queue;
     if (deadToLookAt === 0) return [];
     // With a short retention, a dead task may be deleted after it was counted but before its error is read.
-    const error = queue.newestDeadError ?? unkeptDeathOf(queue);
-    return ofQueue(queue, {
-      kind: 'dead-tasks',
+    const error = queue.deadError ?? unkeptErrorOf(queue, nowMs);
+    const deaths = asOutage(queue, error, nowMs) ?? {
       severity: 'warning',
-      since: isoTime(oldestDeadAtMs ?? nowMs),
-      message: `${queue.name} has ${counted(deadToLookAt, 'dead task')} whose error nobody has resolved.${lastErrorText(error)}`,
-      ...headlineMembers(error),
+      text: `${queue.name} has ${counted(deadToLookAt, 'dead task')} whose error nobody has resolved.`,
+      error,
       numbers: { deadTasks: deadToLookAt },
-      ...asOutage(queue, error, nowMs),
-    });
+    };
+    return ofDeaths(queue, oldestDeadAtMs ?? nowMs, deaths);
   });
 
 /**
@@ -97,23 +110,22 @@ export const findDeadTasks: Check = ({ queues, nowMs }) =>
  */
 export const findUnkeptDeaths: Check = ({ queues, nowMs }) =>
   queues.flatMap((queue) => {
-    const death = unkeptDeathOf(queue);
+    const death = queue.attempts.failures?.unkeptDeath ?? null;
     if (death === null || nowMs - death.atMs >= dyingMs || queue.deadToLookAt > 0) return [];
     const recentDeaths = Math.max(1, queue.flow.died);
-    return ofQueue(queue, {
-      kind: 'dead-tasks',
+    const error = unkeptErrorOf(queue, nowMs);
+    const deaths = asOutage(queue, error, nowMs) ?? {
       severity: 'warning',
-      since: isoTime(death.atMs),
-      message:
+      text:
         `${counted(recentDeaths, 'task')} of ${queue.name} died in the last ten minutes. The queue forwards its ` +
-        `dead tasks or does not keep them.${lastErrorText(death)}`,
-      ...headlineMembers(death),
+        'dead tasks or does not keep them.',
+      error,
       numbers: { deadTasks: 0, recentDeaths },
-      ...asOutage(queue, death, nowMs),
-    });
+    };
+    return ofDeaths(queue, death.atMs, deaths);
   });
 
-const errorOf = ({ group: { errorType: type, message }, cause }: ErrorFacts): ListedError => ({
+const errorOf = ({ group: { errorType: type, message }, cause }: ErrorFacts): QuotedError => ({
   ...cause,
   ...namedError({ type, message, ...cause }),
 });
@@ -132,11 +144,11 @@ const ofGroup = (
 const nameOf = (facts: ErrorFacts): string => errorOf(facts).type ?? errorText(errorOf(facts));
 
 /**
- * The error text to append to a problem's message. Empty if the error has no type, because the message then already
- * uses the text as the error's name.
+ * The error text to append to a problem's message. It has only the keys if the error has no type, because the message
+ * then already uses the text as the error's name.
  */
 const textOf = (facts: ErrorFacts): string =>
-  errorOf(facts).type === null ? '' : lastErrorText(errorOf(facts));
+  errorOf(facts).type === null ? keysText(errorOf(facts)) : quoteText(errorOf(facts));
 
 const isResolved = ({ group: { resolvedAtMs, lastSeenAtMs } }: ErrorFacts): boolean =>
   resolvedAtMs !== null && lastSeenAtMs <= resolvedAtMs;

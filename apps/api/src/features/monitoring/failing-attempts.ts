@@ -1,12 +1,13 @@
 /** Detects a queue whose attempts are failing, long before its tasks die. */
 import { counted, formatCount, type HealthProblem } from '@spool/contracts';
-import { type Streak, streakOf } from '../../shared/attempt-summary.js';
+import { type QuotedError, type Streak, streakOf } from '../../shared/attempt-summary.js';
+import { errorKeyOf } from '../../shared/error-fingerprint.js';
 import { isoTime, minuteMs, secondMs } from '../../shared/time.js';
 import type { FailingTask, FailingWork } from '../../store/monitoring/failing-tasks.js';
 import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { noFlow } from '../../store/monitoring/queue-flows.js';
-import { type Check, hasRecovered, lastFailureMsOf, ofQueue, sumOf } from './check-parts.js';
-import { headlineMembers, inWords, lastErrorText } from './problem-words.js';
+import { type Check, errorSince, hasRecovered, lastFailureMsOf, ofQueue, sumOf } from './check-parts.js';
+import { headlineMembers, inWords, quoteText } from './problem-words.js';
 
 export const leastFailures = 5;
 /** Failures are a problem only after this time, because retries get over a shorter outage by themselves. */
@@ -29,6 +30,8 @@ interface Verdict {
   readonly sinceMs: number;
   readonly text: string;
   readonly task: FailingTask;
+  /** When the attempts that `count` counts began. Absent if they are those of `task` alone. */
+  readonly countedSinceMs?: number;
 }
 
 type Rule = (queue: QueueFacts, work: FailingWork, nowMs: number) => Verdict | null;
@@ -70,7 +73,14 @@ const everyAttemptFails: Rule = (queue, work, nowMs) => {
   const text =
     `${counted(count, 'attempt')} of ${queue.name} failed in ${inWords(nowMs - sinceMs)}, ` +
     'and no task has completed since.';
-  return { severity: isOfSeveral ? 'critical' : 'warning', count, sinceMs, text, task };
+  return {
+    severity: isOfSeveral ? 'critical' : 'warning',
+    count,
+    sinceMs,
+    text,
+    task,
+    countedSinceMs: sinceMs,
+  };
 };
 
 /** Whether the failures of a queue have stopped, or are at most half of its present attempts. */
@@ -95,7 +105,7 @@ const mostAttemptsFail: Rule = (queue, { tasks, periods }, nowMs) => {
   if (failed < (failed + completed) * mostPart || !isLasting || succeedsAgain(queue, task, nowMs))
     return null;
   const text = `Most attempts of ${queue.name} fail: ${formatCount(failed)} of the last ${formatCount(failed + completed)}.`;
-  return { severity: 'warning', count: failed, sinceMs, text, task };
+  return { severity: 'warning', count: failed, sinceMs, text, task, countedSinceMs: firstFailureAtMs };
 };
 
 /**
@@ -123,6 +133,22 @@ export const hasOutage = (queue: QueueFacts, { failing, nowMs }: ProblemFacts): 
   );
 };
 
+/** The error of most of the attempts that a verdict counts, and a task that has it. A live task is preferred. */
+const quoteOf = (
+  queue: QueueFacts,
+  { tasks, errors }: FailingWork,
+  { task, countedSinceMs }: Verdict,
+): { readonly error: QuotedError | undefined; readonly taskId: string } => {
+  const error = countedSinceMs === undefined ? undefined : errorSince(queue, countedSinceMs);
+  if (error === undefined) return { error: errors.get(task.id), taskId: task.id };
+  const key = errorKeyOf(error);
+  const live = tasks.find(({ id }) => {
+    const own = errors.get(id);
+    return id === error.taskId || (own !== undefined && errorKeyOf(own) === key);
+  });
+  return { error, taskId: live?.id ?? error.taskId };
+};
+
 /**
  * Finds failing attempts by looking at the tasks that are still in the queue. The problem therefore persists through
  * any backoff, and clears when those tasks are gone.
@@ -136,14 +162,15 @@ export const findFailingAttempts: Check = ({ queues, failing, nowMs }) =>
       mostAttemptsFail(queue, work, nowMs) ??
       taskKeepsFailing(queue, work, nowMs);
     if (verdict === null) return [];
-    const { severity, count, sinceMs, text, task } = verdict;
+    const { severity, count, sinceMs, text } = verdict;
+    const { error, taskId } = quoteOf(queue, work, verdict);
     const problem = ofQueue(queue, {
       kind: 'failing-attempts',
       severity,
       since: isoTime(sinceMs),
-      message: `${text}${lastErrorText(work.errors.get(task.id))}`,
-      ...headlineMembers(work.errors.get(task.id)),
+      message: `${text}${quoteText(error)}`,
+      ...headlineMembers(error),
       numbers: { failedAttempts: count, failingForMs: Math.max(0, nowMs - sinceMs) },
     });
-    return { ...problem, taskId: task.id };
+    return { ...problem, taskId };
   });

@@ -10,6 +10,7 @@ import {
   type ProblemFold,
 } from '@spool/contracts';
 import { indexBy } from '../../shared/collections.js';
+import { errorKeyOf } from '../../shared/error-fingerprint.js';
 import type { ProblemFacts } from '../../store/monitoring/problem-facts.js';
 import { hasOutage } from './failing-attempts.js';
 
@@ -34,6 +35,7 @@ const suspectsOf = (problems: readonly HealthProblem[], isOutage: boolean) => {
     retries: breaker ?? failing ?? first('blocked-thread', 'dueInMs'),
     longRuns: first('blocked-thread', 'heldMs'),
     backlog: first('falling-behind') ?? first('long-wait'),
+    deaths: first('dead-tasks'),
     holds: first('held-threads'),
     expiries: first('expired-tasks'),
   };
@@ -64,9 +66,20 @@ const ofBlockedThread: Rule = ({ numbers, subject, queue }, own, { facts, byQueu
   return blocker.state === 'running-long' ? there.longRuns : (there.standstill ?? there.backlog);
 };
 
-/** Blames dead tasks on the queue's outage, unless the tasks began dying before the outage. */
-const ofDeaths: Rule = ({ since }, { outage }) =>
-  outage !== undefined && since >= outage.since ? outage : undefined;
+/** Equal for problems that quote the same error. A headline may begin with a status, as in "503 · Closed". */
+const quotedKeyOf = ({ errorType, headline = '', sharedText }: HealthProblem): string =>
+  [/^\S+ · /.exec(headline), errorKeyOf({ type: errorType ?? null, message: sharedText ?? headline })].join();
+
+/** The queue's outage, if it has the error that `problem` quotes. */
+const outageWithErrorOf = (problem: HealthProblem, { outage }: Suspects): Cause =>
+  outage !== undefined && quotedKeyOf(outage) === quotedKeyOf(problem) ? outage : undefined;
+
+/** Blames dead tasks on an outage with their error, unless the tasks began dying before the outage. */
+const ofDeaths: Rule = (problem, own) => {
+  // Held threads quote no error, so that of the queue's dead tasks stands for theirs.
+  const outage = outageWithErrorOf(problem.kind === 'held-threads' ? (own.deaths ?? problem) : problem, own);
+  return outage !== undefined && problem.since >= outage.since ? outage : undefined;
+};
 
 const ofError: Rule = (problem, own, scene) =>
   scene.facts.errors.some(({ group }) => group.group === problem.subject.id && group.errorType === 'EXPIRED')
@@ -88,7 +101,7 @@ const rules: Partial<Record<HealthProblemKind, Rule>> = {
   'held-threads': (problem, ...rest) =>
     problem.numbers['deaths'] === 0 ? undefined : ofDeaths(problem, ...rest),
   'dead-tasks': (problem, own, scene) =>
-    problem.severity === 'critical' ? own.outage : ofDeaths(problem, own, scene),
+    problem.severity === 'critical' ? outageWithErrorOf(problem, own) : ofDeaths(problem, own, scene),
   'rising-error': ofError,
   'regressed-error': ofError,
 };

@@ -1,5 +1,16 @@
-import { errorHeadline, type HealthProblem, lastErrorWords } from '@spool/contracts';
-import { listedMessage, type ListedError, namedError } from '../../shared/attempt-summary.js';
+import {
+  describeErrorKeys,
+  errorHeadline,
+  type HealthProblem,
+  lastErrorWords,
+  mostFrequentErrorWords,
+} from '@spool/contracts';
+import {
+  listedMessage,
+  type ListedError,
+  namedError,
+  type QuotedError,
+} from '../../shared/attempt-summary.js';
 import { dayMs, hourMs, minuteMs, secondMs } from '../../shared/time.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
 
@@ -25,17 +36,26 @@ export const errorText = (error: ListedError): string => {
   return [type ?? '', listedMessage(message)].filter((part) => part !== '').join(': ') || 'no message';
 };
 
+/** A sentence that says whose tasks have an error; empty if they have no keys. */
+export const keysText = ({ limitKeys, isOneOfSeveral }: QuotedError): string =>
+  limitKeys === undefined
+    ? ''
+    : ` The ${isOneOfSeveral === true ? 'most frequent ' : ''}error affects ${describeErrorKeys(limitKeys)}.`;
+
 /**
- * Formats the last error for a problem's message. Append it at the very end, because the error has no closing full
+ * Formats an error and its keys for a problem's message. Append it at the very end, because the error has no closing full
  * stop, and alerts truncate long messages.
  */
-export const lastErrorText = (error: ListedError | null | undefined): string =>
-  error === null || error === undefined ? '' : `${lastErrorWords}${errorText(error)}`;
+export const quoteText = (error: QuotedError | null | undefined): string => {
+  if (error === null || error === undefined) return '';
+  const words = error.isOneOfSeveral === true ? mostFrequentErrorWords : lastErrorWords;
+  return `${keysText(error)}${words}${errorText(error)}`;
+};
 
 /** The members by which a problem names the error that its message quotes. */
 export const headlineMembers = (
-  error: ListedError | null | undefined,
-): Pick<HealthProblem, 'headline' | 'sharedText' | 'errorType'> => {
+  error: QuotedError | null | undefined,
+): Pick<HealthProblem, 'headline' | 'sharedText' | 'errorType' | 'limitKeys'> => {
   if (error === null || error === undefined) return {};
   const named = namedError(error);
   const headline = error.headline ?? errorHeadline(named);
@@ -43,6 +63,7 @@ export const headlineMembers = (
     ...(headline === '' ? {} : { headline }),
     ...(error.sharedText === undefined ? {} : { sharedText: error.sharedText }),
     ...(named.type === null ? {} : { errorType: named.type }),
+    ...(error.limitKeys === undefined ? {} : { limitKeys: error.limitKeys }),
   };
 };
 

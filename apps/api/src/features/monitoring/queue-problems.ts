@@ -4,8 +4,8 @@ import { longPauseMs, noWorkersAfterMs } from '@spool/thread-engine';
 import { isoTime, minuteMs } from '../../shared/time.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { backlogsOf } from './backlogs.js';
-import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf } from './check-parts.js';
-import { headlineMembers, inWords, lastErrorText, typesText } from './problem-words.js';
+import { type Check, criticalWaitMs, errorSince, isFlowing, ofQueue, sinceOf } from './check-parts.js';
+import { headlineMembers, inWords, quoteText, typesText } from './problem-words.js';
 
 const isWaited = ({ pausedSinceMs, tasks, oldestReadyAgeMs }: QueueFacts): boolean =>
   pausedSinceMs === null && tasks.ready > 0 && oldestReadyAgeMs > noWorkersAfterMs;
@@ -110,7 +110,7 @@ export const findOpenBreakers: Check = (facts) =>
     const { sinceMs, reason } = queue.openBreaker;
     const openMs = Math.max(0, facts.nowMs - sinceMs);
     const backlog = count + queue.tasks.backoff;
-    const errorOfOutage = queue.attempts.failures?.errors.find(({ atMs }) => atMs >= sinceMs - minuteMs);
+    const errorOfOutage = errorSince(queue, sinceMs - minuteMs);
     const stopped = queue.tasks.ready + queue.tasks.backoff;
     return ofQueue(queue, {
       kind: 'open-breaker',
@@ -118,7 +118,7 @@ export const findOpenBreakers: Check = (facts) =>
       since: isoTime(sinceMs),
       message:
         `The breaker of ${queue.name} has been open for ${inWords(openMs)}${reason === null ? '' : ` (${reason})`}: ` +
-        `${stoppedText(stopped, queue)}.${lastErrorText(errorOfOutage)}`,
+        `${stoppedText(stopped, queue)}.${quoteText(errorOfOutage)}`,
       ...headlineMembers(errorOfOutage),
       numbers: { openMs, backlog },
     });

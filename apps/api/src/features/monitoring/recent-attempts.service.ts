@@ -7,6 +7,7 @@ import { type Caller, coversQueue } from '../../shared/caller.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
 import { findQueue, listQueues } from '../../store/queues/queues.js';
+import { withKeysOfAttempts } from '../../store/monitoring/error-keys.js';
 import { readRecentAttempts } from '../../store/monitoring/recent-attempts.js';
 import { readClock } from '../../store/sql/clock.js';
 
@@ -27,25 +28,28 @@ export class RecentAttemptsService {
       if (only !== undefined && queues.length === 0) throw queueNotFound(only);
       const ids = queues.map(({ id }) => id);
       const [summaries, nowMs] = await Promise.all([readRecentAttempts(sql, ids), readClock(sql)]);
-      const items = queues
+      const latest = queues
         .flatMap(({ id, name }) =>
           (summaries.get(id)?.failures?.errors ?? []).map((one) => ({ name, ...one })),
         )
         .filter(({ atMs }) => nowMs - atMs < recentMs)
         .sort((left, right) => right.atMs - left.atMs)
-        .slice(0, limits.recentErrors)
-        .map(({ name, type, message, group, count, firstAtMs, atMs, taskId, ...cause }) => ({
+        .slice(0, limits.recentErrors);
+      const items = (await withKeysOfAttempts(sql, latest)).map(
+        ({ name, type, message, group, count, firstAtMs, atMs, taskId, ...cause }) => ({
           queue: name,
           error: { type, message },
           rootCause: cause.rootCause,
           headline: cause.headline,
           sharedText: cause.sharedText,
+          limitKeys: cause.limitKeys,
           group,
           count,
           firstAt: isoTime(firstAtMs),
           lastAt: isoTime(atMs),
           taskId,
-        }));
+        }),
+      );
       return { items };
     });
   }

@@ -5,6 +5,7 @@ import type { ErrorTraits } from '../../shared/error-fingerprint.js';
 import { databaseTime, EntityRows, hexadecimal, SafeBigintColumn, TimeColumn } from '../tasks/columns.js';
 import { type GroupChange, noteDeaths } from './error-group-changes.js';
 import { idList, idTable, rowLists, rowTable } from '../sql/key-lists.js';
+import { selectEach } from '../sql/statements.js';
 
 /** The changes to one error group that result from applying the journal (see `error-group-changes.ts`). */
 export interface GroupUpdate {
@@ -232,6 +233,23 @@ export const readActiveErrorGroups = async (
   const groups = active.map(({ error_group: group }) => group);
   return (await sql.rows<{ queue: string }>(selectGroupsById, [groups])).map(groupRecordOf);
 };
+
+const selectLargestUnresolved = `(${selectGroups('error_groups_by_queue')}
+  WHERE g.queue_id = ? AND g.dead > 0 AND (g.resolved_at IS NULL OR g.resolved_at < g.last_seen_at)
+  ORDER BY g.dead DESC, g.last_seen_at DESC LIMIT 1)`;
+
+/** For each queue, the largest group that nobody has resolved. */
+export const readLargestUnresolved = async (
+  sql: Sql,
+  queueIds: readonly number[],
+): Promise<ErrorGroupRecord[]> =>
+  (
+    await selectEach<{ queue: string }>(
+      sql,
+      selectLargestUnresolved,
+      queueIds.map((id) => [id]),
+    )
+  ).map(groupRecordOf);
 
 /** Returns each group's deaths since `sinceMs`, as a map from the start of an hour (in milliseconds) to a count. */
 export const readGroupHours = async (

@@ -1,12 +1,7 @@
 import { limits, type QueuePush } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { OpenTransaction } from '../../database/server/open-transactions.js';
-import {
-  type AttemptSummary,
-  type ListedCause,
-  type ListedError,
-  noAttempts,
-} from '../../shared/attempt-summary.js';
+import { type AttemptSummary, noAttempts, type QuotedError } from '../../shared/attempt-summary.js';
 import { hourMs } from '../../shared/time.js';
 import { type ChannelFailure, readChannelFailures } from '../alerts/alert-channels.js';
 import { type BlockedJoin, readBlockedJoins } from '../joins/blocked-joins.js';
@@ -80,7 +75,10 @@ export interface QueueFacts extends Pick<
   readonly deadToLookAt: number;
   readonly oldestDeadAtMs: number | null;
   readonly newestDeadAtMs: number | null;
-  readonly newestDeadError: ListedError | null;
+  /** The error of most of `deadToLookAt`. While those tasks have no group yet, it is that of the newest one. */
+  readonly deadError: QuotedError | null;
+  /** The error of most deaths of `flow`. It is read only if the queue's deaths are critical. */
+  readonly recentDeathError?: QuotedError | undefined;
   readonly attempts: AttemptSummary;
   /** The attempt counts per worker. Set only if an attempt has failed in the last ten minutes. */
   readonly workerAttempts?: readonly WorkerFacts[] | undefined;
@@ -92,8 +90,8 @@ export interface QueueFacts extends Pick<
 export interface ErrorFacts {
   readonly group: ErrorGroupRecord;
   readonly deathsPerHour: readonly number[];
-  /** The error's root cause and headline. They are loaded only for groups that are reported as a problem. */
-  readonly cause?: ListedCause | undefined;
+  /** The error's root cause, headline and keys. They are loaded only for groups that are reported as a problem. */
+  readonly cause?: Omit<QuotedError, 'type' | 'message'> | undefined;
 }
 
 /** The data used to detect all problems in the installation. */
@@ -259,7 +257,7 @@ const readQueueFacts = async (
         deadToLookAt: Math.max(0, tasks.dead - Number(dead.get(id)?.resolved ?? 0)),
         oldestDeadAtMs: dead.get(id)?.oldest_at?.getTime() ?? null,
         newestDeadAtMs: dead.get(id)?.newest_at?.getTime() ?? null,
-        newestDeadError: deadErrors.get(String(dead.get(id)?.newest_id)) ?? null,
+        deadError: deadErrors.get(String(dead.get(id)?.newest_id)) ?? null,
         attempts: attempts.get(id) ?? noAttempts,
         workerAttempts: workerAttempts.get(id),
         expiries: expiries.get(id),

@@ -103,6 +103,16 @@ const findUnwanted = async (sql: Sql, queues: readonly QueueSummaries[]): Promis
 
 const taskIdsOf = (marks: readonly AttemptMark[]): string[] => marks.map(({ taskId }) => taskId);
 
+const textBytes = 65_535;
+
+/** The longest error texts nearly fill the column. They then leave no room for the keys of the errors. */
+const failuresText = (failures: Failures | null): string => {
+  const whole = JSON.stringify(failures);
+  if (failures === null || Buffer.byteLength(whole) <= textBytes) return whole;
+  const errors = failures.errors.map(({ keys: _keys, minutes: _minutes, ...tally }) => tally);
+  return JSON.stringify({ ...failures, errors });
+};
+
 /**
  * Updates locked rows: merges in the summaries in `added`, and removes the error texts that {@link findUnwanted} finds.
  */
@@ -118,7 +128,7 @@ const rewrite = async (
   const unwanted = await findUnwanted(sql, queues);
   for (const { row, summaries } of queues) {
     const { failures, responses } = mergeSummaries(summaries.map((one) => withoutQuotes(one, unwanted)));
-    sql.defer(updateLists, [JSON.stringify(failures), JSON.stringify(responses), row.queue_id]);
+    sql.defer(updateLists, [failuresText(failures), JSON.stringify(responses), row.queue_id]);
   }
 };
 

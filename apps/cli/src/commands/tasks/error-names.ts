@@ -1,5 +1,6 @@
 /** An error goes by its root cause, as in the console. The type that a worker reports may be that of a wrapper. */
 import {
+  describeErrorKeys,
   errorHeadline,
   parseTrace,
   rootCauseOf,
@@ -26,12 +27,15 @@ export const formatCause = (cause: RootCause | undefined, headline?: string): st
 /** The error of one task, shown for `tasks` tasks. If their reasons may differ, what they share follows the example. */
 export const formatGroupCause = (
   { type, message }: { readonly type: string | null; readonly message: string | null },
-  { headline, sharedText }: Pick<RecentError, 'headline' | 'sharedText'>,
+  { headline, sharedText, limitKeys }: Pick<RecentError, 'headline' | 'sharedText' | 'limitKeys'>,
   tasks: number,
-): string =>
-  sharedText === undefined || tasks === 1
-    ? formatError(type, headline ?? message)
-    : `For example: ${formatError(null, headline ?? message)} (${formatError(type, sharedText)})`;
+): string => {
+  const error =
+    sharedText === undefined || tasks === 1
+      ? formatError(type, headline ?? message)
+      : `For example: ${formatError(null, headline ?? message)} (${formatError(type, sharedText)})`;
+  return limitKeys === undefined ? error : `${error} · ${describeErrorKeys(limitKeys)}`;
+};
 
 export const formatAttemptError = (attempt: TaskAttempt): string | undefined =>
   attempt.error && formatCause(causeOfAttempt(attempt), errorHeadline(attempt.error) || undefined);
