@@ -146,9 +146,7 @@ export class TasksService {
       const step =
         nextStepOfLimits(shown) ??
         toNextStepResponse(thread ?? { head: task, inProgress: null, hold: null }, caller);
-      // Other tasks take no turns with a task whose type nobody asks for.
-      const isUnasked = causes.some(({ code }) => code === 'no_worker_for_type');
-      const next = isUnasked ? step : await withTasksAhead(sql, step, current);
+      const next = await withTasksAhead(sql, step, current);
       return { state, phase, causes: [...(await causesOfHold(sql, thread, caller)), ...shown], next };
     });
   }

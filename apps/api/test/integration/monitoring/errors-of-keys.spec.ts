@@ -102,6 +102,24 @@ describe('While one merchant is down', () => {
     ]);
   });
 
+  it('deaths fold under their own error, although its text names each merchant', async () => {
+    const queue = await here.makeQueue({ maxAttempts: 20 });
+    const errorOf = (merchant: string) => {
+      const message = `POST https://${merchant}.example/hooks answered 503`;
+      return {
+        type: 'Error',
+        message,
+        stack: `Error: ${message}\n    at deliver (/app/src/deliver.js:12:9)`,
+      };
+    };
+    await fail(queue, ['initech'], 10, { ...down, error: errorOf('initech') });
+    await fail(queue, ['acme'], 20, { error: errorOf('acme'), retryable: false });
+    await fail(queue, ['globex'], 2, { ...down, error: errorOf('globex') });
+    expect(linesOf(await problemsOf(queue))).toMatchObject([
+      { problem: { kind: 'failing-attempts', limitKeys: { count: 3, largest: 'acme' } }, related: [{}, {}] },
+    ]);
+  });
+
   it('its failures of the whole day do not outweigh those of the last minutes', async () => {
     const queue = await here.makeQueue({ maxAttempts: 20 });
     await fail(queue, ['merchant-7'], 5, down);
@@ -191,6 +209,20 @@ describe('An error', () => {
       ofAttempts: { count: 50, isAtLeast: true, largest: 'acme' },
       ofDeaths: { count: 101, isAtLeast: false, largest: 'acme' },
     });
+  });
+
+  it('is recorded beside nine others with long texts and many keys', async () => {
+    const queue = await here.makeQueue();
+    const keys = Array.from({ length: 50 }, (_, index) => `key-${index}`);
+    for (const letter of '𝐀𝐁𝐂𝐃𝐄𝐅𝐆𝐇𝐈𝐉') {
+      const text = letter.repeat(300);
+      const stack = `${text}: ${text}\n    at ${text} (/app/src/deliver.js:12:9)`;
+      await fail(queue, keys, 50, {
+        ...down,
+        error: { type: letter.repeat(100), message: `${text}\n${text}`, stack },
+      });
+    }
+    expect((await client().problems.recentErrors({ queue })).items).toHaveLength(10);
   });
 
   it('does not name a key whose tasks are deleted', async () => {

@@ -43,9 +43,8 @@ describe('A type whose worker has stopped', () => {
     await asked(queue, 'old', types, 40);
     await asked(queue, 'new', ['sync-account'], 0);
     const id = await enqueueSyncs(queue);
-    const { causes, next } = await calls.explain(id);
+    const { causes } = await calls.explain(id);
     expect(causes).toEqual([{ code: 'no_worker_for_type', taskId: id, queue }]);
-    expect(next).toEqual({ code: 'ready', taskId: id });
     await shiftTasks(-40);
     const problems = await problemsOf(queue);
     await shiftTasks(40);
