@@ -8,7 +8,7 @@
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { SpoolClient } from '@spool/client';
-import { batchesWithin } from '@spool/contracts';
+import { batchesWithin, limits } from '@spool/contracts';
 import { median, type Reading, sized, tasksText } from '../../readings.js';
 import type { SpoolSide } from '../../sides/spool-side.js';
 import { startProcessorShare } from '../../task-costs.js';
@@ -77,7 +77,7 @@ const measure = async (
     );
   }
   let counted = 0;
-  for await (const { counts } of clients[0]?.limitKeys.list({ limit: 1_000 }) ?? [])
+  for await (const { counts } of clients[0]?.limitKeys.list({ limit: limits.listItems }) ?? [])
     counted += counts.ready + counts.waiting;
   const violations = counted === count ? [] : [`the list counts ${counted} of ${count} tasks`];
   return { readings: sized(tasksText(count), readings), violations };
