@@ -117,6 +117,8 @@ export interface Column<Row> {
   readonly align?: 'left' | 'right';
   /** If the column does not fit, its texts stand whole below their rows. A table has at most one such column. */
   readonly mayMoveBelow?: true;
+  /** The column is left out if no row has a value. */
+  readonly isOptional?: true;
 }
 
 const gap = '  ';
@@ -159,10 +161,13 @@ const leastWidthOf = <Row>(
 
 /** The lines of a table, titles first, within `room` terminal columns (null for no limit). */
 export const tableLines = <Row>(
-  columns: readonly Column<Row>[],
+  given: readonly Column<Row>[],
   rows: readonly Row[],
   room: number | null,
 ): string[] => {
+  const columns = given.filter(
+    ({ isOptional, value }) => isOptional !== true || rows.some((row) => (value(row) ?? '') !== ''),
+  );
   const texts = rows.map((row) => columns.map(({ value }) => escapeText(String(value(row) ?? ''))));
   const lines = [columns.map(({ title }) => title), ...texts];
   const natural = columns.map((_, index) => Math.max(...lines.map((line) => stringWidth(line[index] ?? ''))));

@@ -8,7 +8,7 @@ import { limits } from './limits.js';
 import { pageOf, paging, searchedPageOf } from './paging.js';
 import { pendingOperations } from './pending-operation.js';
 import { noMembers, route } from './route.js';
-import { queueName, tag, taskId, taskType, threadId } from './scalars.js';
+import { limitKey, queueName, tag, taskId, taskType, threadId } from './scalars.js';
 import { deleteResult, resultsOf, taskIds } from './batch-results.js';
 import { deathHold, taskAttempt, taskError, taskSummary } from './task.js';
 import { timeRange, timestampIn, timestampOut } from './time.js';
@@ -63,6 +63,7 @@ export const deadTaskQuery = z.strictObject({
   threadId: threadId.optional(),
   type: taskType.optional(),
   tag: tag.optional(),
+  limitKey: limitKey.optional(),
   errorType: errorType.optional(),
   group: errorGroupId.optional(),
   groups: severalOf(errorGroupId, 'error groups').optional(),

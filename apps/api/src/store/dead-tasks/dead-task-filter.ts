@@ -24,7 +24,7 @@ const bound = (choose: typeof Math.min, left?: number, right?: number): number |
 export const flattenSearch = async (sql: Sql, { q, ...fields }: Filter): Promise<FlatFilter> => {
   if (q === undefined) return fields;
   const { values, texts } = compileDeadFilter(q);
-  for (const name of ['queue', 'threadId', 'type', 'tag', 'joinId', 'errorType'] as const)
+  for (const name of ['queue', 'threadId', 'type', 'tag', 'limitKey', 'joinId', 'errorType'] as const)
     if (fields[name] !== undefined && values[name] !== undefined && fields[name] !== values[name])
       throw validationFailed([
         { path: '/q', message: `The search contradicts the filter "${name}". Remove one of the two.` },

@@ -30,7 +30,7 @@ export const lookedBackTo = (
 export interface DeadTaskSelection
   extends
     Omit<DeadTaskQuery, 'queue' | 'queues' | 'threadId' | 'q' | 'limit' | 'cursor'>,
-    Pick<TaskSelection, 'priority' | 'limitKey' | 'expired'>,
+    Pick<TaskSelection, 'priority' | 'expired'>,
     SearchOnly {
   /** The text search terms, or undefined if there are none. */
   readonly texts?: readonly SearchedText[] | undefined;

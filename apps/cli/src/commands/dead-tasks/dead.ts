@@ -53,14 +53,15 @@ import {
   withRunOptions,
   withVerifyOptions,
 } from '../operations/run-operation.js';
-import { warnOfSideEffects } from '../operations/side-effects.js';
-import { printResults, showTask } from '../tasks/tasks.js';
+import { ifReadable, warnOfSideEffects } from '../operations/side-effects.js';
+import { keyColumn, printResults, showTask } from '../tasks/tasks.js';
 
 interface DeadFilterOptions {
   readonly queue?: readonly string[];
   readonly thread?: string;
   readonly type?: string;
   readonly tag?: string;
+  readonly limitKey?: string;
   /** Only operations have this filter. */
   readonly join?: string;
   readonly errorType?: string;
@@ -105,6 +106,7 @@ const withDeadFilter = (command: Command): Command =>
     .option('--thread <id>', 'only in this thread')
     .option('--type <type>', 'only tasks of this type')
     .option('--tag <tag>', 'only tasks with this tag')
+    .option('--limit-key <key>', 'only tasks with this limit key')
     .option('--error-type <type>', 'only tasks with this error type')
     .addOption(
       new RepeatableOption(
@@ -137,6 +139,7 @@ const filterOf = ({
   thread,
   type,
   tag,
+  limitKey,
   join,
   errorType,
   group,
@@ -150,6 +153,7 @@ const filterOf = ({
     threadId: thread,
     type,
     tag,
+    limitKey,
     joinId: join,
     errorType,
     ...oneOrSeveral('group', group),
@@ -167,6 +171,7 @@ const deadColumns: readonly Column<DeadTask>[] = [
   { title: 'ID', value: ({ id }) => id, align: 'right' },
   { title: 'DIED', value: ({ diedAt }) => formatTime(diedAt) },
   { title: 'QUEUE', value: ({ queue }) => queue },
+  keyColumn,
   { title: 'THREAD', value: ({ threadId }) => threadId },
   { title: 'TYPE', value: ({ type }) => type },
   { title: 'TRIES', value: ({ attempt }) => attempt, align: 'right' },
@@ -250,8 +255,15 @@ const addGroupCommands = (dead: Command): void => {
       .option('--note <text>', 'a note on the group')
       .action(
         withContext(async ({ client, output }, group: string, { note }: { readonly note?: string }) => {
+          const before = await ifReadable(client.deadTasks.getGroup(group));
           const updated = await client.deadTasks.updateGroup(group, { status, note });
-          await output.result(updated, `Group ${group} is ${status}.`);
+          const isUnchanged = before?.status === status && before.note === updated.note;
+          await output.result(
+            updated,
+            isUnchanged
+              ? `Nothing changed: group ${group} was already ${status}.`
+              : `Group ${group} is ${status}.`,
+          );
         }),
       );
   }

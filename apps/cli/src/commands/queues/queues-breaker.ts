@@ -9,6 +9,7 @@ import {
 } from '../../arguments.js';
 import { withContext } from '../../context.js';
 import { formatDuration, formatTime } from '../../terminal.js';
+import { ifReadable } from '../operations/side-effects.js';
 
 interface BreakerOptions {
   readonly minAttempts?: number;
@@ -98,16 +99,23 @@ export const addBreaker = (queues: Command): void => {
       .option('--reason <text>', 'the reason, which everybody can read')
       .action(
         withContext(async ({ client, output }, name: string, options: { readonly reason?: string }) => {
+          const before = await ifReadable(client.queues.get(name));
           const queue = await client.queues[`${verb}Breaker`](name, options);
           await output.result(
             queue,
             `The breaker of ${name} is ${describeBreakerStatus(queue) ?? 'removed'}.`,
           );
+          const state = before?.breakerStatus?.state;
+          if (state !== undefined && state === queue.breakerStatus?.state)
+            output.note(`It was already ${state}.`);
         }),
       );
   subcommand(breaker, 'remove <queue>', 'Remove the breaker of a queue').action(
-    withContext(async ({ client, output }, name: string) =>
-      output.result(await client.queues.patch(name, { breaker: null }), `${name} has no breaker.`),
-    ),
+    withContext(async ({ client, output }, name: string) => {
+      const before = await ifReadable(client.queues.get(name));
+      const sentence =
+        before?.breaker === null ? `Nothing changed: ${name} had no breaker.` : `${name} has no breaker.`;
+      await output.result(await client.queues.patch(name, { breaker: null }), sentence);
+    }),
   );
 };

@@ -10,6 +10,7 @@ import { printList, subcommand, timeArgument, wholeNumberArgument } from '../../
 import { withContext } from '../../context.js';
 import { type Column, formatTime } from '../../terminal.js';
 import { describeTerms } from '../queues/limit-texts.js';
+import { keyColumn } from './tasks.js';
 
 interface ForecastOptions {
   readonly queue?: string;
@@ -32,6 +33,7 @@ const describeWait = ({ reason, suspect, override, limitKey }: NextTask): string
 
 const nextColumns: readonly Column<NextTask>[] = [
   { title: 'ID', value: ({ id }) => id, align: 'right' },
+  keyColumn,
   { title: 'THREAD', value: ({ threadId }) => threadId },
   { title: 'TYPE', value: ({ type }) => type },
   { title: 'PRIORITY', value: ({ priority }) => priority, align: 'right' },

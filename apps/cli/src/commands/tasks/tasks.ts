@@ -44,10 +44,17 @@ const describeState = (
   return phase === null ? state : `${state} ${reserved === true ? 'reserved' : phase}`;
 };
 
+export const keyColumn: Column<Pick<TaskSummary, 'limitKey'>> = {
+  title: 'KEY',
+  value: ({ limitKey }) => limitKey,
+  isOptional: true,
+};
+
 /** The columns of a list of tasks. */
 export const taskColumns: readonly Column<TaskSummary>[] = [
   { title: 'ID', value: ({ id }) => id, align: 'right' },
   { title: 'QUEUE', value: ({ queue }) => queue },
+  keyColumn,
   { title: 'THREAD', value: ({ threadId }) => threadId },
   { title: 'TYPE', value: ({ type }) => type },
   { title: 'STATE', value: describeState },
