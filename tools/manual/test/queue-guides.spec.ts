@@ -75,7 +75,12 @@ describe('The guides on queues', () => {
           [7, { total: 7, canary: 5, ratePerSecond: 50 }, { total: 1, undo: expect.any(String) }],
         ],
       },
-      'erasing.md': { check: ['[total, erasure]', [1, { action: 'erase', total: 1, queues: ['parcels'] }]] },
+      'erasing.md': {
+        check: [
+          '[total, erasure, ofShop]',
+          [1, { action: 'erase', total: 1, queues: ['parcels'] }, { total: 1, queues: ['parcels'] }],
+        ],
+      },
       'customers.md': {
         check: [
           "[worst.items.length > 0, (await spool.limitKeys.list({ queue: 'invoices' })).items]",
