@@ -2,6 +2,7 @@
 import { expect, it } from '@jest/globals';
 import { signInNew } from '@spool/test-bed/support/callers.js';
 import { until } from '@spool/test-bed/support/eventually.js';
+import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { chooseAction, paletteField, rowsOf, rowWith, setUpConsole, toast } from './support/console.js';
@@ -122,6 +123,37 @@ it('A restart whose canary task has a paused key says so, and can go on without 
   await page.getByRole('button', { name: 'Go on without a canary' }).click();
   await until('the other tasks', async () => (await calls().queue(queue)).counts.ready === 3);
 });
+
+it.each(['canary', 'canaryPerGroup'])(
+  'A restart with %s can go on while a canary task is retried',
+  async (option) => {
+    const queue = await calls().makeQueue();
+    await makeDead(
+      calls(),
+      queue,
+      ['down', 'down', 'up', 'up'].map((limitKey) => ({ limitKey })),
+    );
+    const { id } = await stage.client.operations.create({
+      action: 'restart',
+      filter: { queue },
+      [option]: 2,
+    });
+    await until('the canary tasks', async () => (await calls().queue(queue)).counts.ready === 2);
+    const { down, up } = Object.groupBy(await calls().dequeue(queue, { max: 2 }), ({ limitKey }) => limitKey);
+    await calls().fail(down, {
+      error: { type: 'HTTP_503', message: 'Service Unavailable' },
+      retryAfterMs: 3_600_000,
+    });
+    await calls().complete(up);
+    const page = await stage.open(`/operations/${id}`);
+    await expectText(page, '1 restarted task is failing.');
+    await expectCount(page.getByRole('button', { name: 'Restart 2 anyway' }), option === 'canary' ? 0 : 1);
+    await page.getByRole('button', { name: 'Go on anyway' }).press('Enter');
+    await page.getByRole('button', { name: 'Go on without a canary' }).press('Enter');
+    await expectText(page, 'All are restarted');
+    await expectGone(page.getByRole('button', { name: 'Go on anyway' }));
+  },
+);
 
 const overrideOf = async (queue: string) => (await stage.client.overrides.list({ queue })).items[0];
 

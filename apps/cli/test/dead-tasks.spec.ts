@@ -255,12 +255,59 @@ describe('The command line: the DLQ and operations', () => {
     const [, id, group] = /spool operations resume (\d+) --group (\w+)/.exec(stderr);
     await cli.json('operations', 'resume', id, '--group', group);
     await failCanary();
-    expect((await cli.run(['operations', 'resume', id, '--anyway'])).stderr).toContain('needs --group');
+    await cli.run(['operations', 'follow', id]);
+    expect(await cli.run(['operations', 'resume', id, '--anyway'])).toMatchObject({
+      stdout: `Nothing changed: operation ${id} was already paused.\n`,
+      stderr: expect.stringContaining(`--group ${group} --anyway`),
+    });
     expect((await cli.run(['operations', 'resume', id, '--dead-first'])).stderr).toContain('needs --group');
     await cli.json('operations', 'resume', id, '--group', group, '--anyway');
     expect((await cli.run(['operations', 'follow', id])).stdout).toMatch(
       /forced +4 +2 died again, 2 not ended yet/,
     );
+  });
+
+  it('says how to go on while a canary task is retried, and that a plain resume changes nothing', async () => {
+    const queue = await tasks.makeQueue();
+    await makeDeadTasks(tasks, queue, repeat(3));
+    const following = cli.start(...`dead restart -q ${queue} --canary-per-group 1 --yes`.split(' '));
+    const held = await eventually('a canary', async () => (await tasks.dequeue(queue))[0] ?? null);
+    await tasks.fail([held], { retryAfterMs: 3_600_000 });
+    const [{ id }] = (await cli.json('operations', '-q', queue)).items;
+    const advice = `To go on without the canary: spool operations resume ${id} --anyway`;
+    await following.untilPrinted(advice);
+    expect((await cli.run(['operations', 'show', id])).stderr).toContain(advice);
+    expect(await cli.run(['operations', 'resume', id])).toMatchObject({
+      code: 0,
+      stdout: `Nothing changed: operation ${id} still waits for its canary tasks.\n`,
+      stderr: `${advice}\n`,
+    });
+    expect((await cli.run(['operations', 'resume', id, '--anyway'])).stdout).toContain('is resumed');
+    expect(await following.ended()).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining('3 tasks restarted'),
+    });
+  });
+
+  it('selects dead tasks by their limit key, and shows the key if a row has one', async () => {
+    const queue = await tasks.makeQueue();
+    await makeDeadTasks(tasks, queue, [{ limitKey: 'acme' }, { limitKey: 'Acme' }, { limitKey: 'bolt' }, {}]);
+    const run = async (line: string) => (await cli.run(line.split(' '))).stdout;
+    expect(await run(`dead list -q ${queue} --limit-key acme`)).toMatch(/^ *ID .* KEY .*\n.* acme .*\n$/);
+    expect(JSON.parse(await run(`dead export -q ${queue} --limit-key bolt`))).toMatchObject({
+      limitKey: 'bolt',
+    });
+    expect((await cli.run(['dead', 'list', '--limit-key', 'acme', '--search', 'key:bolt'])).stderr).toContain(
+      'contradicts',
+    );
+    const [{ group }] = (await cli.json('dead', 'groups', '-q', queue)).items;
+    expect(await run(`dead reopen ${group}`)).toBe(`Nothing changed: group ${group} was already open.\n`);
+    expect(await run(`dead restart -q ${queue} --limit-key acme --yes`)).toContain('1 task restarted');
+    for (const key of ['Acme', 'bolt'])
+      expect(await run(`dead delete -q ${queue} --limit-key ${key} --yes`)).toContain('1 task deleted');
+    for (const line of [`tasks list -q ${queue} --state ENQUEUED`, `next ${queue}`])
+      expect(await run(line)).toMatch(/ KEY .*\n.* acme /);
+    expect(await run(`dead list -q ${queue}`)).toMatch(/QUEUE +THREAD/);
   });
 
   it('names the command that restarts dead canary tasks and keeps the order of their threads', async () => {

@@ -149,9 +149,12 @@ export class Operations {
     return this.transport.call(routes.pauseOperation, { params: { id }, body: {} }, options);
   }
 
-  /** Resumes an operation, even if its trial tasks (the canary) have not passed. */
-  resume(id: string, options?: CallOptions) {
-    return this.transport.call(routes.resumeOperation, { params: { id }, body: {} }, options);
+  /**
+   * Resumes an operation, even if its trial tasks (the canary) have not passed. With `canaryPerGroup`, the error groups
+   * go on waiting for their trial tasks, unless you set `anyway`.
+   */
+  resume(id: string, { anyway, ...options }: CallOptions & { readonly anyway?: boolean | undefined } = {}) {
+    return this.transport.call(routes.resumeOperation, { params: { id }, body: { anyway } }, options);
   }
 
   /**

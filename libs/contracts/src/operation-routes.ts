@@ -4,11 +4,13 @@ import { paragraphs } from './descriptions.js';
 import { operationPreview } from './operation-preview.js';
 import {
   operation,
+  operationAfterCommand,
   operationDetail,
   operationGroupRequest,
   operationId,
   operationQuery,
   operationRequest,
+  operationResumeRequest,
   operationTask,
   operationTaskQuery,
 } from './operation.js';
@@ -80,7 +82,7 @@ export const operationRoutes = {
     params: operationParams,
     query: noMembers,
     body: noMembers.default({}),
-    responses: { 200: operation },
+    responses: { 200: operationAfterCommand },
   }),
   resumeOperation: route('POST', '/v1/operations/:id/resume', {
     permission: ['operate'],
@@ -89,15 +91,15 @@ export const operationRoutes = {
     description: paragraphs(inEffectAtOnce),
     params: operationParams,
     query: noMembers,
-    body: noMembers.default({}),
-    responses: { 200: operation },
+    body: operationResumeRequest.default({}),
+    responses: { 200: operationAfterCommand },
   }),
   resumeOperationGroup: route('POST', '/v1/operations/:id/groups/:group/resume', {
     permission: ['operate'],
     action: 'operation.resume',
     summary: 'Try more tasks of a stopped error group, or restart the rest of it anyway',
     description: paragraphs(
-      'The call also resumes the operation. Pausing and resuming the operation itself passes no group.',
+      'The call also resumes the operation. Resuming the operation itself passes no group, unless you set `anyway`.',
       'With `restart: "canary"`, the tasks behind a canary task that died still wait while that task is in the dead letter queue. Restart or delete it, and then resume the operation. After a restart, they wait until the new task has ended, and keep waiting if it dies. Spool follows such restarts as long as it keeps the restarted task or the operation that restarted it, and `verified` does not include them.',
       'With `deadFirst`, Spool itself restarts the dead canary tasks, in a second operation that you can pause or undo separately. Unless the group has passed, they and the canary tasks that still run are its new canary, and it tries no other task until those restarts have completed. Spool refuses the call while another operation has selected one of them.',
       'With `restart: "rest"`, nothing waits for the canary tasks of the group any more.',
@@ -105,7 +107,7 @@ export const operationRoutes = {
     params: operationParams.extend({ group: errorGroupId }),
     query: noMembers,
     body: operationGroupRequest,
-    responses: { 200: operation },
+    responses: { 200: operationAfterCommand },
   }),
   cancelOperation: route('POST', '/v1/operations/:id/cancel', {
     permission: ['operate'],
@@ -115,7 +117,7 @@ export const operationRoutes = {
     params: operationParams,
     query: noMembers,
     body: noMembers.default({}),
-    responses: { 200: operation },
+    responses: { 200: operationAfterCommand },
   }),
   undoOperation: route('POST', '/v1/operations/:id/undo', {
     permission: ['operate'],
@@ -130,6 +132,6 @@ export const operationRoutes = {
     params: operationParams,
     query: noMembers,
     body: noMembers.default({}),
-    responses: { 200: operation },
+    responses: { 200: operationAfterCommand },
   }),
 };

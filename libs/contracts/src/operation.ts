@@ -213,15 +213,16 @@ export const operationRequest = z
     canary: wholeNumber(1, limits.operationCanary)
       .optional()
       .describe(
-        'A `restart` or `retry` tries this many tasks first, and pauses if one dies. It tries tasks of a paused queue or limit key last, and no later task of their threads overtakes them. A canary task that is cancelled or deleted is replaced by another, also with `canaryPerGroup`.',
+        'A `restart` or `retry` tries this many tasks first, and pauses if one dies. It takes them from different limit keys and threads, and keeps the order of each thread. It tries the tasks of a key whose live tasks have failed only after the others, and those of a paused queue or key or of a held thread last. A canary task that is cancelled or deleted is replaced by another, also with `canaryPerGroup`.',
       ),
     canaryPerGroup: wholeNumber(1, limits.operationCanary)
       .optional()
       .describe(
         paragraphs(
           'A `restart` tries this many tasks of each error group, and restarts the rest of a group when they have completed. One death stops its group, while the others go on.',
+          'Canary tasks come from different limit keys, as far as the first 10,000 tasks allow. Each is the first pending task of its thread.',
           'A group that runs out of tasks passes if one has completed and none has died. A death stops its group whatever the new error is, and also if the queue forwards or discards the task. A death after the group has passed stops nothing. The operation pauses when it can restart no task and every canary task has ended.',
-          'A task in a thread that is held for another reason is tried only when the operation has nothing else to restart or to wait for. The same holds for a paused task, while its group has tasks that are not paused. A task counts as paused if its queue or limit key is, or if its restart would wait behind a first task of its thread that is.',
+          'A task in a thread that is held for another reason is tried only when the operation has nothing else to restart or to wait for. The same holds for a paused task while its group has tasks that are not paused, and for a task of a key whose live tasks have failed while its group has healthy keys. A task counts as paused if its queue or limit key is, or if its restart would wait behind a first task of its thread that is.',
         ),
       ),
     first: wholeNumber(1, limits.pickedTasks)
@@ -354,6 +355,27 @@ export const operation = z.object({
     .describe('How many superseded tasks a `restart` or `restore` left out at its creation. Absent if none.'),
 });
 export type Operation = z.infer<typeof operation>;
+
+/** An operation, as a command has left it. */
+export const operationAfterCommand = operation.extend({
+  isUnchanged: z
+    .boolean()
+    .optional()
+    .describe(
+      'Present and true if the command has changed nothing, such as a second pause, or a resume of an operation that can only wait for its canary.',
+    ),
+});
+export type OperationAfterCommand = z.infer<typeof operationAfterCommand>;
+
+/** How an operation goes on. */
+export const operationResumeRequest = z.strictObject({
+  anyway: z
+    .boolean()
+    .optional()
+    .describe(
+      'Restarts the rest without waiting for canary tasks that have not ended. With `canaryPerGroup`, it forces each error group in the state `canary`. A stopped group stays stopped.',
+    ),
+});
 
 /** The reason why an operation could not process a task. */
 export const operationFailureCode = describedEnum(

@@ -2,6 +2,7 @@ import {
   type NewTaskInput,
   operation,
   type Operation,
+  operationAfterCommand,
   operationDetail,
   operationPreview,
   type operationRequest,
@@ -52,18 +53,17 @@ export class OperationCalls {
     ).flat();
   }
 
-  async command(id: string, command: 'pause' | 'resume' | 'cancel' | 'undo'): Promise<Operation> {
-    return parseResponse(operation, 200, await this.call('POST', `${path}/${id}/${command}`, {}));
+  async command(id: string, command: 'pause' | 'resume' | 'cancel' | 'undo', body = {}) {
+    return parseResponse(
+      operationAfterCommand,
+      200,
+      await this.call('POST', `${path}/${id}/${command}`, body),
+    );
   }
 
-  async resumeGroup(
-    id: string,
-    group: string,
-    restart: 'canary' | 'rest',
-    deadFirst?: true,
-  ): Promise<Operation> {
+  async resumeGroup(id: string, group: string, restart: 'canary' | 'rest', deadFirst?: true) {
     const response = await this.call('POST', `${path}/${id}/groups/${group}/resume`, { restart, deadFirst });
-    return parseResponse(operation, 200, response);
+    return parseResponse(operationAfterCommand, 200, response);
   }
 
   /** Creates an operation and waits for its end. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { delays, mayFindBetter } from './canary-choice.js';
 import {
   awaitsCanary,
   countRunningAgain,
@@ -7,10 +8,10 @@ import {
   findTriable,
   hasDeaths,
   groupStateOf,
+  pickCanaries,
   pickRestarts,
   resumeGroup,
   retryGroup,
-  withoutPaused,
 } from './group-canary.js';
 
 const size = 2;
@@ -25,16 +26,23 @@ const group = (name: string, canaries = [], others = {}) => ({
 const passed = (name: string) => group(name, [tried('passed'), tried('passed')]);
 const stopped = (name: string, others = {}) => group(name, [tried('failed_again', 'x', true)], others);
 
-/** Each task is its group, its thread or `-`, and the hold of that thread. A leading `!` makes it paused. */
+const delayBySign = { '!': delays.paused, '~': delays.failing };
+
+/**
+ * Each task is its group with an optional `:key`, its thread or `-`, and the hold of that thread. A leading `!` makes it
+ * paused, and `~` gives it a failing key.
+ */
 const pendingOf = (tasks: string[]) =>
   tasks.map((text, index) => {
-    const [name, thread, hold = null] = text.replace('!', '').split(' ');
+    const [owner, thread, hold = null] = text.replace(/^[!~]/, '').split(' ');
+    const [name, limitKey] = owner.split(':');
     return {
       index,
       group: name,
       threadKey: thread === '-' ? null : thread,
       hold,
-      isPaused: text.startsWith('!'),
+      limitKey,
+      delay: delayBySign[text[0]],
     };
   });
 
@@ -58,10 +66,46 @@ describe('A paused task', () => {
   ])('is the last choice for a canary: %j with %j gives "%s"', (tasks, options, picked) => {
     expect(pick(tasks, [group('a'), group('b'), passed('done')], options)).toBe(picked);
   });
+});
 
-  it('keeps the later tasks of its thread out of a plain canary', () => {
-    const pending = pendingOf(['a x', '!a x', 'a x', '!a -', 'a -', 'a y', 'a y']);
-    expect(withoutPaused(pending).map(({ index }) => index)).toEqual([0, 4, 5, 6]);
+describe('The canary tasks', () => {
+  it.each([
+    [['a:1 -', 'a:1 -', 'a:1 -', 'a:2 -'], '0? 3?'],
+    [['a:1 -', 'a:1 -', 'a:1 -'], '0? 1?'],
+    [['a:1 x', 'a:2 x', 'a:1 y', 'a:3 z'], '0? 3?'],
+    [['~a:1 -', 'a:2 -', 'a:2 -'], '1? 2?'],
+    [['~a:1 x', 'a:2 y', 'a:2 y'], '1?'],
+    [['!a:1 -', '~a:2 -', '~a:2 -', '~a:3 -'], '1? 3?'],
+  ])('of a group among %j are "%s"', (tasks, picked) => {
+    expect(pick(tasks, [group('a')], { isWhole: true })).toBe(picked);
+  });
+
+  it('of a group avoid the keys that it has tried', () => {
+    expect(pick(['a:1 -', 'a:2 -'], [group('a', [{ ...tried('passed'), limitKey: '1' }])])).toBe('1?');
+  });
+
+  it.each([
+    [['a x', '!a x', 'a x', '!a -', 'a -', 'a y', 'a y'], [], [0, 4, 5, 6, 3, 1, 2]],
+    [['a:1 x', 'a:2 x', 'a:1 -', 'a:3 -'], [], [0, 3, 1, 2]],
+    [['~a:1 x', 'a:2 x', 'a:3 y', 'a:3 y', 'a:4 z other'], [], [2, 3, 0, 1, 4]],
+    [['a:1 -', 'a:2 x', 'a:3 -'], [{ threadKey: 'x', limitKey: '1' }], [2, 0, 1]],
+  ])('of a whole restart among %j after %j come in the order %j', (tasks, before, order) => {
+    expect(pickCanaries(pendingOf(tasks), before, 9).map(({ task }) => task.index)).toEqual(order);
+  });
+
+  it('come from the keys with the fewest failures if every key fails', () => {
+    const pending = pendingOf(['~a:1 -', '~a:2 -']).map((task) => ({
+      ...task,
+      failuresOfKey: 9 - task.index,
+    }));
+    expect(pickCanaries(pending, [], 1)[0].task.index).toBe(1);
+  });
+
+  it('are sought to the end for a healthy key, and for a while for a further key', () => {
+    const repeated = [{ delay: delays.none, repeats: 1 }];
+    expect([mayFindBetter(repeated, 500), mayFindBetter(repeated, 16_000)]).toEqual([true, false]);
+    expect(mayFindBetter([{ delay: delays.failing, repeats: 0 }], 16_000)).toBe(true);
+    expect(mayFindBetter([{ delay: delays.none, repeats: 0 }], 500)).toBe(false);
   });
 });
 

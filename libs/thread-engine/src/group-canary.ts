@@ -2,10 +2,16 @@
  * Decides which dead tasks a bulk restart takes next, if it has a canary for each error group (R29). A canary is a few
  * tasks that are restarted first, as a trial. The rest of their group follows only if they complete.
  */
+import {
+  type CanaryCandidate,
+  delays,
+  rankCanaries,
+  type RankedCanary,
+  type TaskKeys,
+} from './canary-choice.js';
 
 /** A dead task that was restarted first, as a trial for its error group. */
-export interface CanaryTask {
-  readonly threadKey: string | null;
+export interface CanaryTask extends TaskKeys {
   readonly outcome: 'restarted' | 'passed' | 'failed_again' | 'removed' | 'undone';
   /**
    * Whether the task died again in the trial, and is in the DLQ. If it was restarted since, its latest restart counts.
@@ -29,13 +35,10 @@ export interface CanaryGroup<Task extends CanaryTask = CanaryTask> {
 }
 
 /** A dead task that waits for its restart. */
-export interface PendingRestart {
+export interface PendingRestart extends CanaryCandidate {
   readonly group: string;
-  readonly threadKey: string | null;
   /** Whether the task's thread is held: `own` if this task's death caused the hold, `other` for any other hold. */
   readonly hold: 'own' | 'other' | null;
-  /** Whether the task would wait for a paused queue or limit key: its own, or that of the first task of its thread. */
-  readonly isPaused?: boolean | undefined;
 }
 
 export type GroupState = 'waiting' | 'canary' | 'passed' | 'stopped' | 'forced' | 'untested';
@@ -111,7 +114,8 @@ const allowanceOf = (group: CanaryGroup, size: number): number => {
     : size - countLatest(group, 'passed') - countLatest(group, 'restarted');
 };
 
-export interface PickedRestart<Task> {
+/** A canary task also has its rank. */
+export interface PickedRestart<Task> extends Partial<RankedCanary<Task>> {
   readonly task: Task;
   readonly isCanary: boolean;
 }
@@ -121,17 +125,25 @@ export interface PickOptions {
   readonly size: number;
   readonly limit: number;
   /**
-   * Whether to pick any canary task that is paused, or whose thread is on hold. Such a task cannot run yet, so the
+   * Whether to pick any canary task that would be delayed, or whose thread is on hold. Such a task may not end soon, so the
    * caller sets this only when nothing else is left to do.
    */
   readonly triesHeld: boolean;
-  /** Whether `pending` has all pending tasks. If so, a group that has only paused tasks left tries those. */
+  /** Whether `pending` has all pending tasks. If so, a group that has only delayed tasks left tries those. */
   readonly isWhole?: boolean;
 }
 
+/** Returns the least delay among the tasks of each group. */
+const leastDelaysOf = (pending: readonly PendingRestart[]): Map<string, number> => {
+  const least = new Map<string, number>();
+  for (const { group, delay = delays.none } of pending)
+    least.set(group, Math.min(delay, least.get(group) ?? delay));
+  return least;
+};
+
 /**
- * Picks the next tasks to restart. `pending` is in the order of the tasks' first runs. A task that is not picked blocks
- * the later tasks of its thread, and so does a canary task until it has completed.
+ * Picks the next tasks to restart. `pending` is in the order of the tasks' first runs, and so is the result. A task that
+ * is not picked blocks the later tasks of its thread, and so does a canary task until it has completed.
  */
 export const pickRestarts = <Task extends PendingRestart>(
   pending: readonly Task[],
@@ -141,43 +153,45 @@ export const pickRestarts = <Task extends PendingRestart>(
   const allowances = new Map(groups.map((group) => [group.group, allowanceOf(group, size)]));
   const running = groups.flatMap(({ canaries, isForced }) => (isForced ? [] : canaries)).filter(isRunning);
   const closed = new Set([...running, ...groups.flatMap(deathsOf)].map(({ threadKey }) => threadKey));
-  const groupsWithChoice = new Set(
-    pending.flatMap(({ group, isPaused }) => (isPaused === true ? [] : group)),
-  );
-  const pausedThreads = new Set<string | null>();
-  const picked: PickedRestart<Task>[] = [];
+  const leastDelays = leastDelaysOf(isWhole ? pending : []);
+  const threadDelays = new Map<string | null, number>();
+  const picked = new Map<Task, PickedRestart<Task>>();
+  const candidates: Task[] = [];
   for (const task of pending) {
-    if (picked.length >= limit) break;
     const { group, threadKey, hold } = task;
     const allowance = allowances.get(group) ?? 0;
-    const isCanary = allowance !== Infinity;
     // Earlier tasks never block a task whose death has put its thread on hold. Its restart goes to the front of the
     // thread (R23), and no task of the thread can run before that.
     const isEligible = threadKey === null || hold === 'own' || !closed.has(threadKey);
-    const isPaused = task.isPaused === true || (hold !== 'own' && pausedThreads.has(threadKey));
-    if (isPaused && threadKey !== null) pausedThreads.add(threadKey);
-    const isAvoided = hold === 'other' || (isPaused && (!isWhole || groupsWithChoice.has(group)));
-    const isPicked = isEligible && allowance > 0 && (!isCanary || !isAvoided || triesHeld);
-    if (isPicked) {
-      picked.push({ task, isCanary });
-      allowances.set(group, allowance - 1);
+    const delay = Math.max(
+      task.delay ?? delays.none,
+      hold === 'own' ? 0 : (threadDelays.get(threadKey) ?? 0),
+    );
+    if (threadKey !== null) threadDelays.set(threadKey, delay);
+    const isAvoided = hold === 'other' || delay > (leastDelays.get(group) ?? delays.none);
+    if (isEligible && allowance === Infinity) picked.set(task, { task, isCanary: false });
+    else {
+      if (isEligible && allowance > 0 && (!isAvoided || triesHeld)) candidates.push(task);
+      closed.add(threadKey);
     }
-    if (!isPicked || isCanary) closed.add(threadKey);
   }
-  return picked;
+  const byGroup = Map.groupBy(candidates, ({ group }) => group);
+  for (const { group, canaries } of groups)
+    for (const ranked of rankCanaries(byGroup.get(group) ?? [], canaries).slice(0, allowances.get(group)))
+      picked.set(ranked.task, { isCanary: true, ...ranked });
+  return pending.flatMap((task) => picked.get(task) ?? []).slice(0, limit);
 };
 
-/**
- * Returns the tasks that can be the canary of a whole restart: those that are not paused, and would overtake no paused
- * task of their thread.
- */
-export const withoutPaused = <Task extends PendingRestart>(pending: readonly Task[]): Task[] => {
-  const pausedThreads = new Set<string | null>();
-  return pending.filter(({ threadKey, isPaused = false }) => {
-    if (isPaused && threadKey !== null) pausedThreads.add(threadKey);
-    return !isPaused && !pausedThreads.has(threadKey);
-  });
-};
+/** Picks the next tasks for the canary of a whole restart. A task of a held thread waits as a paused one does. */
+export const pickCanaries = <Task extends PendingRestart>(
+  pending: readonly Task[],
+  tried: readonly TaskKeys[],
+  limit: number,
+): RankedCanary<Task>[] =>
+  rankCanaries(
+    pending.map((task) => (task.hold === 'other' ? { ...task, delay: delays.paused } : task)),
+    tried,
+  ).slice(0, limit);
 
 /**
  * Finds the pending tasks that are blocked by an earlier task in their thread: a dead canary task, or a task whose

@@ -13,6 +13,7 @@ export * from './limit.js';
 export * from './queue-size.js';
 export * from './line-start.js';
 export * from './lookahead.js';
+export * from './canary-choice.js';
 export * from './group-canary.js';
 export * from './operation.js';
 export * from './ordering.js';

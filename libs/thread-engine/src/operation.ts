@@ -135,15 +135,19 @@ export const decideOperation = (
   }
 };
 
-/** Applies an operator's command to an operation. Repeating a command is no error. */
-export const decideCommand = (operation: OperationSnapshot, command: OperationCommand): CommandResult => {
+/** Applies an operator's command to an operation. Repeating a command is no error. `anyway` lets a resume skip the canary. */
+export const decideCommand = (
+  operation: OperationSnapshot,
+  command: OperationCommand,
+  anyway = false,
+): CommandResult => {
   const { isFinal, state, isPastCanary, undo, canary, done } = operation;
   switch (command) {
     case 'pause':
       return hasEnded(operation) ? { refusal: 'has-ended' } : { state: 'paused', isPastCanary, undo };
     case 'resume': {
       if (hasEnded(operation)) return { refusal: 'has-ended' };
-      const isCanaryDone = canary !== null && done >= canary && state !== 'running';
+      const isCanaryDone = canary !== null && (anyway || (done >= canary && state !== 'running'));
       return { state: 'running', isPastCanary: isPastCanary || isCanaryDone, undo };
     }
     case 'cancel':

@@ -102,6 +102,8 @@ export type OperationCommand = 'pause' | 'resume' | 'cancel' | 'undo';
 export const useOperationCommand = (id: string) =>
   useChange((command: OperationCommand) => client.operations[command](id));
 
+export const useGoOnAnyway = (id: string) => useChange(() => client.operations.resume(id, { anyway: true }));
+
 export const useResumeGroup = (id: string, group: string) =>
   useChange((request: OperationGroupRequest) => client.operations.resumeGroup(id, group, request));
 

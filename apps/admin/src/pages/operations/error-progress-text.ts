@@ -37,20 +37,26 @@ const isOpen = (group: OperationGroup): boolean => {
   return isUnfixed(group) && (current === null || current.dead + current.pending + current.unchecked > 0);
 };
 
+/** The canary tasks of an error that have failed and are retried. */
+export const failingCanariesOf = (
+  { canaries }: OperationGroup,
+  { retrying = [] }: OperationDetail,
+): RetryingTask[] => retrying.filter(({ id }) => canaries.some(({ newId }) => newId === id));
+
 const describeFailing = (retrying: readonly RetryingTask[]): string => {
   const attempts = retrying.reduce((sum, { failedAttempts }) => sum + failedAttempts, 0);
   return `${counted(retrying.length, 'canary task is', 'canary tasks are')} failing: ${counted(attempts, 'failed attempt')} so far`;
 };
 
 const shownHeadline = (group: OperationGroup, operation: OperationDetail): Omit<ErrorProgress, 'notes'> => {
-  const { state, total, pending, failed, undone, verified, canaries } = group;
+  const { state, total, pending, failed, undone, verified } = group;
   const hasEnded = isFinished(operation);
   const current = changedCounts(group);
   if ((current?.completed ?? verified.passed) === total)
     return { headline: total === 1 ? 'Completed' : `All ${formatCount(total)} completed`, tone: 'done' };
   if (isOpen(group) && (current === null || !hasEnded))
     return { headline: describeStop(group), tone: 'dead' };
-  const failing = (operation.retrying ?? []).filter(({ id }) => canaries.some(({ newId }) => newId === id));
+  const failing = failingCanariesOf(group, operation);
   if (state === 'canary' && failing.length > 0) return { headline: describeFailing(failing), tone: 'dead' };
   const running = countCanaries(group, 'restarted');
   if (state === 'canary' && !hasEnded)
@@ -92,18 +98,20 @@ export const describeErrorProgress = (group: OperationGroup, operation: Operatio
   };
 };
 
-/** What it means to go on without the canary of an error. */
-export const describeAnyway = ({ wouldPass }: OperationGroup): string => {
-  const rest =
-    'Spool restarts the remaining tasks without waiting for a canary of this error, even if they die again.';
-  if (wouldPass === 0) return rest;
+/** Warns of tasks that would pass dead canary tasks. Empty if there are none. */
+export const describePassing = (wouldPass: number): string => {
+  if (wouldPass === 0) return '';
   const passing = counted(
     wouldPass,
     'later task will pass a dead task of its thread',
     'later tasks will pass dead tasks of their threads',
   );
-  return `${passing}. That changes the order in which the tasks run. ${rest}`;
+  return `${passing}. That changes the order in which the tasks run. `;
 };
+
+/** What it means to go on without the canary of an error. */
+export const describeAnyway = ({ wouldPass }: OperationGroup): string =>
+  `${describePassing(wouldPass)}Spool restarts the remaining tasks without waiting for a canary of this error, even if they die again.`;
 
 /** Null while no canary has stopped an error. */
 export const describeUnfixed = (groups: readonly OperationGroup[] = []): string | null => {

@@ -11,7 +11,7 @@ import { isFinished } from '../../features/operations/operation-text.js';
 import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
 import { OutcomeBar } from '../../ui/charts/outcome-bar.js';
 import { Section } from '../../ui/page/page.js';
-import { describeAnyway, describeErrorProgress } from './error-progress-text.js';
+import { describeAnyway, describeErrorProgress, failingCanariesOf } from './error-progress-text.js';
 import { currentOutcomes, restartOutcomes } from './operation-progress.js';
 import './error-progress.css';
 
@@ -63,9 +63,11 @@ const ErrorActions = ({ operation, group }: GroupProps) => {
   const { state, pending, behind, triable, deadCanaries, wouldPass } = group;
   const disabledReason = useMissingPermission('operate');
   const resume = useResumeGroup(operation.id, group.group);
-  const waitsForKey =
-    state === 'canary' && (operation.pausedKeys ?? []).some(({ queue }) => queue === group.queue);
-  const hasRest = (state === 'stopped' || waitsForKey) && pending > 0;
+  const isDelayed =
+    state === 'canary' &&
+    (failingCanariesOf(group, operation).length > 0 ||
+      (operation.pausedKeys ?? []).some(({ queue }) => queue === group.queue));
+  const hasRest = (state === 'stopped' || isDelayed) && pending > 0;
   const isBlocking = hasRest || (behind > 0 && state !== 'canary');
   const hasDead = hasDeadCanary(group);
   if (isFinished(operation) || !(isBlocking || hasDead)) return null;
@@ -100,9 +102,7 @@ const ErrorActions = ({ operation, group }: GroupProps) => {
         confirmLabel={wouldPass > 0 ? 'Go on out of order' : 'Go on without a canary'}
         onConfirm={(close) => resume.run({ restart: 'rest' }, { notify: close, notifyFailure })}
       >
-        {waitsForKey
-          ? 'The other tasks of this error are restarted without waiting for the canary tasks.'
-          : describeAnyway(group)}
+        {describeAnyway(group)}
       </ConfirmedAction>
     </div>
   );

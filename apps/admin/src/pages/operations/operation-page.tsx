@@ -37,6 +37,7 @@ import { IsolatedText } from '../../ui/text/text.js';
 import { AbsoluteTime, RelativeTime } from '../../ui/time/time.js';
 import { describeUnfixed } from './error-progress-text.js';
 import { ErrorProgressList } from './error-progress.js';
+import { GoOnAction } from './go-on-action.js';
 import { OperationFilter } from './operation-filter.js';
 import { OperationBadge, ProgressBar, StatusAnnouncement } from './operation-progress.js';
 import { OperationTasks } from './operation-tasks.js';
@@ -157,12 +158,7 @@ const OperationActions = ({ operation }: OperationProps) => {
         isHidden={isFinished(operation) || (isPaused && awaitsDecision(operation))}
         {...button(isPaused ? 'resume' : 'pause')}
       />
-      <ActionButton
-        label="Continue now"
-        variant="filled"
-        isHidden={state !== 'canary' || operation.canaryPerGroup !== undefined}
-        {...button('resume')}
-      />
+      <GoOnAction operation={operation} />
       <CancelAction operation={operation} />
       {actionTraits[action].isFinal !== true && <UndoAction operation={operation} />}
     </>

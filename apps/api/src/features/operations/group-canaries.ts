@@ -11,17 +11,19 @@ import {
   groupStateOf,
   hasDeaths,
   latestCanaries,
+  mayFindBetter,
+  pickCanaries,
   type PickedRestart,
   pickRestarts,
   resumeGroup,
   retryGroup,
-  withoutPaused,
 } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { listedMessage } from '../../shared/attempt-summary.js';
 import { listedCauseOf } from '../../shared/listed-cause.js';
 import { SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { readDeathErrors } from '../../store/dead-tasks/death-errors.js';
+import { CanaryCandidates, readTriedKeys } from '../../store/operations/canary-candidates.js';
 import {
   countGroupOutcomes,
   insertOperationGroups,
@@ -33,7 +35,6 @@ import {
 } from '../../store/operations/operation-groups.js';
 import { type CoveredTask, readAtPlaces, readPending } from '../../store/operations/operation-tasks.js';
 import type { OperationRecord } from '../../store/operations/operations.js';
-import { hasPauses, markPaused } from '../../store/operations/paused-restarts.js';
 import { readHolds } from '../../store/threads/thread-holds.js';
 
 /** Stores the operation's error groups. Throws `validation_failed` if there are too many. */
@@ -46,48 +47,96 @@ export const createGroups = async (sql: Sql, operationId: string): Promise<void>
 const firstPageSize = 500;
 
 /** Yields ever longer lists of an operation's first pending tasks, doubling the length until the list has them all. */
-async function* readGrowing(sql: Sql, operationId: string, marksPaused: boolean) {
+async function* readGrowing(sql: Sql, operationId: string, candidates?: CanaryCandidates) {
   let pending: PendingPlace[] = [];
   for (let isWhole = false; !isWhole;) {
     const pageSize = Math.max(firstPageSize, pending.length);
     const page = await readPendingPlaces(sql, operationId, pending.at(-1)?.place ?? 0, pageSize);
-    pending = pending.concat(marksPaused ? await markPaused(sql, operationId, page) : page);
+    pending = pending.concat((await candidates?.describe(page)) ?? page);
     isWhole = page.length < pageSize;
     yield { pending, isWhole };
   }
 }
 
-/** Picks the next tasks of a restart with `canaryPerGroup`. It reads on until it finds a task to restart. */
+interface StepSize {
+  readonly size: number;
+  readonly limit: number;
+}
+
+/** Reads on until it finds a task to restart, and until later tasks would make no better canary. */
+const pickAmong = async (
+  lists: ReturnType<typeof readGrowing>,
+  groups: readonly StoredGroup[],
+  options: StepSize,
+  isEnough: (picked: readonly PickedRestart<PendingPlace>[], compared: number) => boolean,
+): Promise<PickedRestart<PendingPlace>[]> => {
+  for await (const { pending, isWhole } of lists) {
+    const picked = pickRestarts(pending, groups, { ...options, isWhole, triesHeld: false });
+    if (picked.length > 0 && (isWhole || isEnough(picked, pending.length))) return picked;
+    if (isWhole && !awaitsCanary(groups))
+      return pickRestarts(pending, groups, { ...options, triesHeld: true });
+  }
+  return [];
+};
+
+/** Picks the next tasks of a restart with `canaryPerGroup`. */
 export const findNextRestarts = async (
   sql: Sql,
   operationId: string,
-  options: { readonly size: number; readonly limit: number },
+  options: StepSize,
 ): Promise<{ readonly groups: StoredGroup[]; readonly picked: PickedRestart<PendingPlace>[] }> => {
-  const [groups, marksPaused] = await Promise.all([readOperationGroups(sql, operationId), hasPauses(sql)]);
-  for await (const { pending, isWhole } of readGrowing(sql, operationId, marksPaused)) {
-    const picked = pickRestarts(pending, groups, { ...options, isWhole, triesHeld: false });
-    if (picked.length > 0) return { groups, picked };
-    if (isWhole && !awaitsCanary(groups))
-      return { groups, picked: pickRestarts(pending, groups, { ...options, triesHeld: true }) };
-  }
-  return { groups, picked: [] };
+  const groups = await readOperationGroups(sql, operationId);
+  // Keys and delays cost further reads, and matter only in the few steps that have canary tasks.
+  const first = await pickAmong(readGrowing(sql, operationId), groups, options, () => true);
+  if (!first.some(({ isCanary }) => isCanary)) return { groups, picked: first };
+  const described = readGrowing(sql, operationId, new CanaryCandidates(sql, operationId));
+  const picked = await pickAmong(described, groups, options, (some, count) => !mayFindBetter(some, count));
+  return { groups, picked };
 };
 
-/**
- * Reads the next tasks of an operation without `canaryPerGroup`. Until its `canary` has passed, it leaves out paused
- * tasks, unless no others remain.
- */
+/** Reads the next tasks of an operation without `canaryPerGroup`. Until its `canary` has passed, those are canary tasks. */
 export const readNextTasks = async (
   sql: Sql,
   { id, canary, isPastCanary }: OperationRecord,
   limit: number,
 ): Promise<CoveredTask[]> => {
-  if (canary !== null && !isPastCanary && (await hasPauses(sql)))
-    for await (const { pending } of readGrowing(sql, id, true)) {
-      const places = withoutPaused(pending).map(({ place }) => place);
-      if (places.length > 0) return await readAtPlaces(sql, id, places.slice(0, limit));
-    }
-  return await readPending(sql, id, limit);
+  if (canary === null || isPastCanary) return await readPending(sql, id, limit);
+  const tried = await readTriedKeys(sql, id);
+  let places: number[] = [];
+  for await (const { pending } of readGrowing(sql, id, new CanaryCandidates(sql, id))) {
+    const picked = pickCanaries(pending, tried, limit);
+    places = picked.map(({ task }) => task.place);
+    if (!mayFindBetter(picked, pending.length)) break;
+  }
+  return await readAtPlaces(sql, id, places);
+};
+
+/**
+ * Stops waiting for the canary tasks that have not ended, in every error group that no death has stopped. The operation
+ * must be locked. Returns whether there was such a group.
+ */
+export const forceWaitingGroups = async (sql: Sql, { id, parameters }: OperationRecord): Promise<boolean> => {
+  const size = parameters.canaryPerGroup;
+  if (size === undefined) return false;
+  const groups = await readOperationGroups(sql, id);
+  const waiting = groups.filter((group) => groupStateOf(group, size, true) === 'canary');
+  for (const group of waiting) storeOperationGroup(sql, id, { ...group, isForced: true });
+  return waiting.length > 0;
+};
+
+/**
+ * Returns the state in which a resumed operation would come to rest without restarting a task. Returns null if it has
+ * work to do, or has no `canaryPerGroup`.
+ */
+export const findRestingState = async (
+  sql: Sql,
+  { id, parameters, total, done, failed, undone }: OperationRecord,
+): Promise<'canary' | 'paused' | null> => {
+  const size = parameters.canaryPerGroup;
+  if (size === undefined || done + failed + undone >= total) return null;
+  const { groups, picked } = await findNextRestarts(sql, id, { size, limit: 1 });
+  if (picked.length > 0) return null;
+  return awaitsCanary(groups) ? 'canary' : 'paused';
 };
 
 /**
@@ -98,15 +147,17 @@ export const resumeGroupIn = async (
   sql: Sql,
   { id, parameters }: OperationRecord,
   { group, restart, deadFirst }: OperationGroupRequest & { readonly group: string },
-): Promise<string[]> => {
+): Promise<{ readonly deadIds: readonly string[]; readonly isChanged: boolean }> => {
   const size = parameters.canaryPerGroup;
   if (size === undefined)
     throw new SpoolError('conflict', `Operation ${id} has no "canaryPerGroup". Resume the whole operation.`);
   const before = (await readOperationGroups(sql, id)).find((one) => one.group === group);
   if (before === undefined) throw new SpoolError('conflict', `Operation ${id} has no error group ${group}.`);
   if (deadFirst === true) {
-    storeOperationGroup(sql, id, retryGroup(before, size));
-    return before.canaries.flatMap(({ deadId }) => deadId ?? []);
+    const retried = retryGroup(before, size);
+    storeOperationGroup(sql, id, retried);
+    const deadIds = before.canaries.flatMap(({ deadId }) => deadId ?? []);
+    return { deadIds, isChanged: retried !== before || deadIds.length > 0 };
   }
   const after = resumeGroup(before, size, restart);
   if (after === null)
@@ -117,7 +168,7 @@ export const resumeGroupIn = async (
   if (restart === 'canary' && (await countGroupOutcomes(sql, id))(group, 'pending') === 0)
     throw new SpoolError('conflict', `The error group ${group} has no task left to try.`);
   storeOperationGroup(sql, id, after);
-  return [];
+  return { deadIds: [], isChanged: after !== before && !before.isForced };
 };
 
 /** The maximum number of pending tasks to read when counting the blocked ones. It keeps polling an operation cheap. */

@@ -44,26 +44,27 @@ export class OperationsController {
 
   @Serves(routes.pauseOperation)
   pause({ params, audit }: Call<typeof routes.pauseOperation>) {
-    return this.operations.command(params.id, 'pause', audit);
+    return this.operations.command({ id: params.id, command: 'pause' }, audit);
   }
 
   @Serves(routes.resumeOperation)
-  resume({ params, audit }: Call<typeof routes.resumeOperation>) {
-    return this.operations.command(params.id, 'resume', audit);
+  resume({ params, body, audit }: Call<typeof routes.resumeOperation>) {
+    return this.operations.command({ id: params.id, command: 'resume', ...body }, audit);
   }
 
   @Serves(routes.resumeOperationGroup)
   resumeGroup({ params, body, audit }: Call<typeof routes.resumeOperationGroup>) {
-    return this.operations.resumeGroup(params.id, { group: params.group, ...body }, audit);
+    const group = { group: params.group, ...body };
+    return this.operations.command({ id: params.id, command: 'resume', group }, audit);
   }
 
   @Serves(routes.cancelOperation)
   cancel({ params, audit }: Call<typeof routes.cancelOperation>) {
-    return this.operations.command(params.id, 'cancel', audit);
+    return this.operations.command({ id: params.id, command: 'cancel' }, audit);
   }
 
   @Serves(routes.undoOperation)
   undo({ params, audit }: Call<typeof routes.undoOperation>) {
-    return this.operations.command(params.id, 'undo', audit);
+    return this.operations.command({ id: params.id, command: 'undo' }, audit);
   }
 }

@@ -6,6 +6,7 @@ import {
   isKnownAction,
   limits,
   type Operation,
+  type OperationAfterCommand,
   type OperationDetail,
   type OperationFilter,
   type OperationFilterOut,
@@ -68,7 +69,13 @@ import { noteErasure } from '../../store/monitoring/recent-attempts.js';
 import { RivalOperations, sharesTasksSince } from '../../store/operations/rival-operations.js';
 import { readClock } from '../../store/sql/clock.js';
 import { findFinalTasks, sideEffectsOf } from './future-tasks.js';
-import { createGroups, describeGroups, resumeGroupIn } from './group-canaries.js';
+import {
+  createGroups,
+  describeGroups,
+  findRestingState,
+  forceWaitingGroups,
+  resumeGroupIn,
+} from './group-canaries.js';
 import {
   canHoldUpOthers,
   findTarget,
@@ -176,23 +183,21 @@ export class OperationsService {
    * Pauses, resumes, cancels or undoes an operation. The command takes the same lock as the operation's steps, so it is
    * in effect on every replica by the time it returns. Throws `operation_not_found`, `conflict`.
    */
-  async command(id: string, command: OperationCommand, audit: AuditContext): Promise<Operation> {
-    const operation = await writeOnce(this.database, audit, (sql) => commandIn(sql, { id, command, audit }));
-    this.notifier.notifyOperation();
-    return operation;
-  }
-
-  /** Resumes one error group of an operation, and the operation itself. Throws `operation_not_found`, `conflict`. */
-  async resumeGroup(id: string, group: GroupCommand, audit: AuditContext): Promise<Operation> {
-    const operation = await writeOnce(this.database, audit, (sql) =>
-      commandIn(sql, { id, command: 'resume', group, audit }),
-    );
+  async command(request: CommandRequest, audit: AuditContext): Promise<OperationAfterCommand> {
+    const operation = await writeOnce(this.database, audit, (sql) => commandIn(sql, request, audit));
     this.notifier.notifyOperation();
     return operation;
   }
 }
 
-type GroupCommand = OperationGroupRequest & { readonly group: string };
+interface CommandRequest {
+  readonly id: string;
+  readonly command: OperationCommand;
+  /** With `resume`: the error group that is resumed too. */
+  readonly group?: OperationGroupRequest & { readonly group: string };
+  /** With `resume`: whether to stop waiting for canary tasks. */
+  readonly anyway?: boolean | undefined;
+}
 
 const operationNotFound = (id: string): SpoolError =>
   new SpoolError('operation_not_found', `There is no operation ${id}.`);
@@ -491,16 +496,55 @@ const refusals = {
   'cannot-undo': () => 'Deleted tasks cannot come back: cancel the operation to keep the rest.',
 } as const;
 
+/** Applies a command to the error groups of a locked operation. Returns whether it has changed one. */
+const commandGroups = async (
+  sql: Sql,
+  operation: OperationRecord,
+  { group, anyway }: CommandRequest,
+  audit: AuditContext,
+): Promise<boolean> => {
+  if (group === undefined) return anyway === true && (await forceWaitingGroups(sql, operation));
+  const { deadIds, isChanged } = await resumeGroupIn(sql, operation, group);
+  await restartCanaries(sql, operation, deadIds, audit);
+  return isChanged;
+};
+
+/** Whether a decision leaves an operation as it is. So does a resume after which it would at once wait as before. */
+const changesNothing = async (
+  sql: Sql,
+  before: OperationRecord,
+  after: OperationRecord,
+): Promise<boolean> => {
+  if (after.isPastCanary !== before.isPastCanary || after.undo !== before.undo) return false;
+  if (after.state === before.state) return true;
+  return after.state === 'running' && (await findRestingState(sql, before)) === before.state;
+};
+
+const storeCommand = async (
+  sql: Sql,
+  command: OperationCommand,
+  before: OperationRecord,
+  decided: OperationRecord,
+) => {
+  const nowMs = await readClock(sql);
+  const after = { ...decided };
+  if (hasEnded(after) && !hasEnded(before)) {
+    after.finishedAtMs = nowMs;
+    if (!awaitsEnds(after)) after.verifiedAtMs = nowMs;
+  }
+  if (command === 'resume') after.pacedUntilUs = usedUntilUsFrom(after.ratePerSecond, nowMs);
+  if (command === 'undo' && before.undo !== 'running') after.undoPlace = null;
+  storeOperation(sql, after);
+  await markOperationChanged(sql, after.id);
+  return after;
+};
+
 const commandIn = async (
   sql: Sql,
-  request: {
-    readonly id: string;
-    readonly command: OperationCommand;
-    readonly group?: GroupCommand;
-    readonly audit: AuditContext;
-  },
-): Promise<Operation> => {
-  const { id, command, group, audit } = request;
+  request: CommandRequest,
+  audit: AuditContext,
+): Promise<OperationAfterCommand> => {
+  const { id, command, group, anyway } = request;
   const before = await lockOperation(sql, id);
   if (before === null) throw operationNotFound(id);
   await toVisibleResponse(sql, before, audit.caller);
@@ -516,30 +560,23 @@ const commandIn = async (
     requireSharedThreads(audit.caller);
   const counts = (await readOperationCounts(sql, [id])).get(id);
   if (counts === undefined) throw operationNotFound(id);
-  const decision = decideCommand(snapshotOf(before, counts), command);
+  const decision = decideCommand(snapshotOf(before, counts), command, anyway);
   if ('refusal' in decision) throw new SpoolError('conflict', refusals[decision.refusal](before.state));
-  if (group !== undefined) await restartCanaries(sql, before, await resumeGroupIn(sql, before, group), audit);
+  const hasChangedGroups = await commandGroups(sql, before, request, audit);
   // An operation is older than its canary restarts, so these locks are taken in the order of the ids.
   if (command === 'undo')
     for (const restart of await readCanaryRestarts(sql, before, audit.caller))
       if (!hasEnded(restart) || restart.verified.waiting > 0)
-        await commandIn(sql, { id: restart.id, command, audit });
-  const nowMs = await readClock(sql);
-  const after = { ...before, ...decision };
-  if (hasEnded(after) && !hasEnded(before)) {
-    after.finishedAtMs = nowMs;
-    if (!awaitsEnds(after)) after.verifiedAtMs = nowMs;
-  }
-  if (command === 'resume') after.pacedUntilUs = usedUntilUsFrom(after.ratePerSecond, nowMs);
-  if (command === 'undo' && before.undo !== 'running') after.undoPlace = null;
-  storeOperation(sql, after);
-  await markOperationChanged(sql, id);
+        await commandIn(sql, { id: restart.id, command }, audit);
+  const decided = { ...before, ...decision };
+  const isUnchanged = !hasChangedGroups && (await changesNothing(sql, before, decided));
+  const after = isUnchanged ? before : await storeCommand(sql, command, before, decided);
   const { queue, listed } = await queuesOfOperation(sql, before);
   recordAudit(sql, audit, {
     target: { type: 'operation', id },
     queue,
     before: { state: before.state, undo: before.undo },
-    after: { state: after.state, undo: after.undo, ...group, ...listed },
+    after: { state: after.state, undo: after.undo, anyway, ...group, ...listed },
   });
-  return await toVisibleResponse(sql, after, audit.caller);
+  return { ...(await toVisibleResponse(sql, after, audit.caller)), ...(isUnchanged && { isUnchanged }) };
 };

@@ -46,6 +46,10 @@ export interface PendingPlace extends PendingRestart {
 }
 
 const groupOfTask = `COALESCE(o.error_group, UNHEX('${noGroup}'))`;
+/** The limit key of the restarted task `o`, in hexadecimal. It is null once Spool no longer keeps the task. */
+export const keyOfRestarted = `HEX(COALESCE(
+  (SELECT t.limit_key FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id = o.new_id),
+  (SELECT f.limit_key FROM finished_tasks f FORCE INDEX (PRIMARY) WHERE f.id = o.task_id)))`;
 const intoCounts = 'INTO operation_counts (operation_id, kind, error_group, slot, count, sample_id)';
 const insertGroups = `
   INSERT /* scan: every task of the operation */ ${intoCounts}
@@ -55,7 +59,7 @@ const insertGroups = `
 const upsertRows = `INSERT ${intoCounts} VALUES ? ON DUPLICATE KEY UPDATE count = VALUES(count)`;
 const selectRows = `
   SELECT /* scan: the groups of the operation */ c.kind, LOWER(HEX(c.error_group)) AS \`group\`, c.count, o.task_id, o.new_id,
-    o.outcome, LOWER(HEX(o.thread_key)) AS thread_key, n.name AS queue
+    o.outcome, LOWER(HEX(o.thread_key)) AS thread_key, ${keyOfRestarted} AS limit_key, n.name AS queue
   FROM operation_counts c FORCE INDEX (PRIMARY)
   LEFT JOIN operation_tasks o FORCE INDEX (PRIMARY) ON o.operation_id = c.operation_id AND o.place = c.sample_id
   LEFT JOIN operation_queues n FORCE INDEX (PRIMARY) ON n.operation_id = c.operation_id AND n.queue_id = o.queue_id
@@ -97,6 +101,7 @@ interface Row {
   readonly new_id: string | null;
   readonly outcome: number;
   readonly thread_key: string | null;
+  readonly limit_key: string | null;
   readonly queue: string;
 }
 
@@ -110,6 +115,7 @@ const canaryOf = (row: Row, latest: LatestRestart | undefined): StoredCanary => 
   id: row.task_id,
   newId: row.count === 1 ? (latest?.id ?? row.new_id) : row.new_id,
   threadKey: row.thread_key,
+  limitKey: row.limit_key,
   // The cast is safe, because only restarted tasks are stored as canary tasks.
   outcome: outcomeByNumber.get(row.outcome) as CanaryTask['outcome'],
   isDead: latest?.state === 'dead',

@@ -92,6 +92,25 @@ export const describePausedKeys = ({ pausedKeys = [] }: OperationDetail): string
       `Restarted tasks wait, because the key ${limitKey} of ${queue} is paused ${describeTerms(override)}.`,
   );
 
+export const describeGoingOn = (id: string): string =>
+  `To go on without the canary: spool operations resume ${id} --anyway`;
+
+/** If a restart waits for canary tasks that are failing or paused, says so and how it can go on. */
+export const describeDelayedCanary = ({
+  id,
+  state,
+  retrying = [],
+  pausedKeys = [],
+  groups,
+}: OperationDetail): string[] => {
+  if (state !== 'canary') return [];
+  const canaryIds = groups && new Set(groups.flatMap(({ canaries }) => canaries.map(({ newId }) => newId)));
+  const failing = retrying.find((task) => canaryIds?.has(task.id) ?? true);
+  if (failing === undefined) return pausedKeys.length === 0 ? [] : [describeGoingOn(id)];
+  // The sentence names no task or error, because a command that follows the operation prints each new sentence.
+  return [`Operation ${id} waits for canary tasks that fail and are retried.`, describeGoingOn(id)];
+};
+
 const describeAnyway = (resume: string, { group, wouldPass }: OperationGroup): string =>
   `To go on without a canary: ${resume} --group ${group} --anyway` +
   (wouldPass === 0

@@ -12,6 +12,7 @@ import {
   unitOf,
   type Operation,
   type OperationAction,
+  type OperationAfterCommand,
   type OperationDetail,
   type OperationOutcome,
   type OperationState,
@@ -32,6 +33,8 @@ import {
 } from '../../terminal.js';
 import {
   describeCause,
+  describeDelayedCanary,
+  describeGoingOn,
   describePause,
   describePausedKeys,
   printGroups,
@@ -110,6 +113,11 @@ const describeCurrent = ({ current }: Operation): string | null => {
 const describeFirstEnds = ({ action, verified: { passed, failedAgain } }: Operation): string | null =>
   traitsOf(action).awaitsEnds === true ? `at first ${passed} completed, ${failedAgain} failed again` : null;
 
+const delaysOf = (operation: OperationDetail): string[] => [
+  ...describePausedKeys(operation),
+  ...describeDelayedCanary(operation),
+];
+
 const showOperation = async (context: CommandContext, operation: OperationDetail): Promise<void> => {
   const { output } = context;
   if (output.isJson) return await output.document(operation);
@@ -147,7 +155,7 @@ const showOperation = async (context: CommandContext, operation: OperationDetail
   ]);
   await printGroups(context, operation);
   await printRetrying(context, operation);
-  for (const sentence of describePausedKeys(operation)) output.note(sentence);
+  for (const sentence of delaysOf(operation)) output.note(sentence);
   noteOtherDead(context, operation);
   if (failedAgain.length === 0 || operation.current?.completed === operation.total) return;
   await output.line('');
@@ -216,7 +224,7 @@ export const followOperation = async (
         noteOtherDead(context, operation);
         throw new CommandError(describePause(operation), exitCodes.refused);
       }
-      for (const sentence of describePausedKeys(operation).filter((one) => !said.has(one))) {
+      for (const sentence of delaysOf(operation).filter((one) => !said.has(one))) {
         bar.clear();
         output.note(sentence);
         said.add(sentence);
@@ -283,10 +291,58 @@ interface ResumeOptions {
   readonly deadFirst?: true;
 }
 
+/** Prints the result of a command. `done` is the sentence for a command that has changed the operation. */
+const printCommand = (
+  { output }: CommandContext,
+  operation: OperationAfterCommand,
+  done: string,
+): Promise<void> => {
+  const { id, state, isUnchanged } = operation;
+  const status = state === 'canary' ? 'still waits for its canary tasks' : `was already ${state}`;
+  return output.result(
+    operation,
+    isUnchanged === true ? `Nothing changed: operation ${id} ${status}.` : done,
+  );
+};
+
+const resumeGroup = async (
+  context: CommandContext,
+  id: string,
+  group: string,
+  { anyway, deadFirst }: ResumeOptions,
+) => {
+  const restart = anyway === true ? 'rest' : 'canary';
+  const trying = deadFirst === true ? 'tries the dead canary tasks' : 'tries more tasks';
+  const doing = anyway === true ? 'restarts the rest' : trying;
+  const operation = await context.client.operations.resumeGroup(id, group, { restart, deadFirst });
+  await printCommand(context, operation, `Operation ${id} ${doing} of the group ${group}.`);
+  return operation;
+};
+
+const resumeWhole = async (context: CommandContext, id: string, { anyway }: ResumeOptions) => {
+  const operation = await context.client.operations.resume(id, { anyway });
+  await printCommand(context, operation, `Operation ${id} is resumed.`);
+  return operation;
+};
+
+const resume = async (context: CommandContext, id: string, options: ResumeOptions): Promise<void> => {
+  const { client, output } = context;
+  const { group, anyway, deadFirst } = options;
+  if (deadFirst === true && (group === undefined || anyway === true))
+    throw usageError('--dead-first needs --group, and excludes --anyway.');
+  const { isUnchanged, state } = await (group === undefined
+    ? resumeWhole(context, id, options)
+    : resumeGroup(context, id, group, options));
+  if (isUnchanged !== true) return;
+  if (state === 'canary') output.note(describeGoingOn(id));
+  const paused = state === 'paused' ? await ifReadable(client.operations.get(id)) : null;
+  if (paused !== null) for (const line of describePause(paused).split('\n')) output.note(line);
+};
+
 const addControlCommands = (operations: Command): void => {
   subcommand(operations, 'pause <id>', 'Pause a bulk operation').action(
-    withContext(async ({ client, output }, id: string) =>
-      output.result(await client.operations.pause(id), `Operation ${id} is paused.`),
+    withContext(async (context, id: string) =>
+      printCommand(context, await context.client.operations.pause(id), `Operation ${id} is paused.`),
     ),
   );
   subcommand(
@@ -296,29 +352,15 @@ const addControlCommands = (operations: Command): void => {
   )
     .option('--group <group>', 'after --canary-per-group: try more tasks of this stopped error group')
     .option('--dead-first', 'with --group: restart the canary tasks that died, and then the rest in order')
-    .option('--anyway', 'with --group: restart the rest of the group without another trial')
-    .action(
-      withContext(async ({ client, output }, id: string, { group, anyway, deadFirst }: ResumeOptions) => {
-        if (group === undefined && anyway === true) throw usageError('--anyway needs --group.');
-        if (deadFirst === true && (group === undefined || anyway === true))
-          throw usageError('--dead-first needs --group, and excludes --anyway.');
-        if (group === undefined)
-          return await output.result(await client.operations.resume(id), `Operation ${id} is resumed.`);
-        const restart = anyway === true ? 'rest' : 'canary';
-        const trying = deadFirst === true ? 'tries the dead canary tasks' : 'tries more tasks';
-        const doing = anyway === true ? 'restarts the rest' : trying;
-        await output.result(
-          await client.operations.resumeGroup(id, group, { restart, deadFirst }),
-          `Operation ${id} ${doing} of the group ${group}.`,
-        );
-      }),
-    );
+    .option('--anyway', 'do not wait for canary tasks; with --group: restart the rest of that group')
+    .action(withContext(resume));
   subcommand(operations, 'cancel <id>', 'Cancel a bulk operation, and keep the changes that it has made')
     .option('-y, --yes', 'do not ask for confirmation')
     .action(
-      withContext(async ({ client, output }, id: string, options: ConfirmOptions) => {
+      withContext(async (context, id: string, options: ConfirmOptions) => {
+        const { client, output } = context;
         await output.confirm(`Cancel operation ${id}? The changes that it has made are kept.`, options);
-        await output.result(await client.operations.cancel(id), `Operation ${id} is cancelled.`);
+        await printCommand(context, await client.operations.cancel(id), `Operation ${id} is cancelled.`);
       }),
     );
   subcommand(operations, 'undo <id>', 'Cancel a bulk operation and revert what it did, as far as possible')
@@ -331,7 +373,14 @@ const addControlCommands = (operations: Command): void => {
         const question = `Cancel operation ${id} and revert what it did, as far as possible?`;
         await context.output.confirm(question, options);
         await context.client.operations.undo(id);
-        await showOperation(context, await followOperation(context, id));
+        const after = await followOperation(context, id);
+        await showOperation(context, after);
+        if (
+          after.undone === operation?.undone &&
+          after.state === operation.state &&
+          after.canaryRestarts === undefined
+        )
+          context.output.note('Nothing changed: the operation had nothing left that could be reverted.');
       }),
     );
 };
