@@ -32,7 +32,7 @@ const layersWithSql = ['store', 'database'];
 /** The features of the console, from the top down. A feature imports only those in the rows below it. */
 const featuresOfConsole = [
   ['task-details'],
-  ['error-lists', 'threads'],
+  ['error-lists', 'limit-keys', 'threads'],
   ['statistics', 'task-actions'],
   ['tasks'],
   ['overrides', 'search'],

@@ -88,6 +88,7 @@ describe('names that differ do not read the same, and show an ellipsis where the
     ['the overview', () => '/'],
     ['the queues', () => '/queues'],
     ['the keys of a queue', () => `/queues/${emails}`],
+    ['the limit keys', () => '/limit-keys'],
     ['the tasks', () => '/tasks?q=state:ready'],
     ['the tasks with errors', () => '/tasks'],
     ['the tasks beside a panel', () => '/tasks?q=state:running&open=1'],
@@ -140,6 +141,7 @@ describe('a page without barriers in light and in dark, on a desk and on a phone
     [`/queues/${transfers}`, 'An error is rising'],
     ['/tasks?q=state:backoff', 'Quota of 600'],
     ['/threads?show=held', 'Bad Gateway'],
+    ['/limit-keys', 'Its mail server is down'],
     ['/workers', 'Running'],
     ['/dlq', 'Bad Gateway'],
   ])('%s', async (path, text) => {

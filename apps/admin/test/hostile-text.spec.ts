@@ -13,7 +13,7 @@ const fillWithMarkup = async () => {
   const { client } = stage;
   await client.queues.put('strange', { description: markup });
   const payload = { [markup]: markup, link: 'javascript:window.ran=1' };
-  const item = { payload, threadId: markup, type: markup };
+  const item = { payload, threadId: markup, type: markup, limitKey: markup };
   const error = { type: markup, message: markup, stack: markup };
   const deadId = await makeDeadTask(client, 'strange', item, error);
   const runningId = await enqueue(client, 'strange', { ...item, threadId: `${markup}2` });
@@ -49,6 +49,7 @@ describe('untrusted text', () => {
       `/threads/line?threadId=${encodeURIComponent(markup)}2`,
       '/queues',
       '/queues/strange',
+      '/limit-keys',
       '/dlq',
       '/workers',
       '/',

@@ -163,10 +163,10 @@ const pages: Readonly<Record<string, readonly string[]>> = {
   '/queues/orders': [
     'activity',
     'dead-tasks/groups',
+    'limit-keys',
     'overrides',
     'problems',
     'queues/orders',
-    'queues/orders/backlog',
     'recent-errors',
     'statistics',
     'workers',
@@ -186,6 +186,7 @@ const pages: Readonly<Record<string, readonly string[]>> = {
     'tasks/{restarted}/explain',
     'tasks/{restart}',
   ],
+  '/limit-keys': ['limit-keys'],
   '/threads': ['thread-strips'],
   '/threads?show=held': ['thread-holds', 'thread-strips'],
   '/threads/line?threadId=customer-42': [

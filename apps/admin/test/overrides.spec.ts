@@ -10,13 +10,14 @@ import {
   expectCount,
   expectGone,
   expectNoBarrier,
+  expectRowCount,
   expectShown,
   expectSoundPage,
   expectText,
 } from './support/page-checks.js';
 
 const stage = setUpConsole();
-const table = 'Paused and limited keys';
+const table = 'Limit keys';
 const calls = () => new TaskCalls(stage.spool.call);
 const pause = (queue: string, limitKey: string) =>
   stage.spool.call('POST', `/v1/queues/${queue}/overrides/pause`, { limitKey, reason: 'partner down' });
@@ -27,7 +28,7 @@ it('An operator pauses a customer in its queues from the palette, and every page
   const { id } = await calls().enqueue(first, { limitKey, threadId });
   await calls().enqueue(second, { limitKey });
   const page = await stage.open(`/queues/${first}`);
-  await expectText(page, 'Keys with the most enqueued tasks');
+  await expectShown(rowWith(page, table, limitKey));
   await page.keyboard.press('Control+K');
   await paletteField(page).fill(limitKey);
   await expectText(page, `Tasks with limit key ${limitKey}`);
@@ -35,7 +36,7 @@ it('An operator pauses a customer in its queues from the palette, and every page
   await page.getByLabel('Reason').fill('<b>flood</b>');
   await expectNoBarrier(page);
   await page.getByRole('dialog').getByRole('button', { name: 'Pause key', exact: true }).click();
-  await expectShown(rowWith(page, table, '<b>flood</b>'));
+  await expectShown(rowWith(page, table, limitKey).getByText('<b>flood</b>'));
   expect([await calls().dequeue(first), await calls().dequeue(second)]).toEqual([[], []]);
   await expectText(page, `paused key ${limitKey} in ${first}`);
 
@@ -48,7 +49,7 @@ it('An operator pauses a customer in its queues from the palette, and every page
   await expectText(page, `Key ${cause}.`);
   await stage.open(`/queues/${first}`);
   await page.getByRole('button', { name: `Resume key ${limitKey}` }).click();
-  await expectGone(page.getByRole('table', { name: table }));
+  await expectShown(page.getByRole('button', { name: `Pause key ${limitKey}` }));
   expect(await calls().dequeue(first)).toHaveLength(1);
 });
 
@@ -56,7 +57,7 @@ it('An operator may lower the limits of a key but not raise them, and a viewer m
   const queue = await calls().makeQueue({ limits: { perKey: { maxInProgress: 3 } } });
   await calls().enqueueBatch(queue, repeat(5, { limitKey: 'big' }));
   const page = await stage.open(`/queues/${queue}`, await signInNew(stage.spool, { role: 'operator' }));
-  await page.getByRole('button', { name: 'Limit key big' }).click();
+  await chooseAction(page, 'Limit…', 'Actions for key big');
   await page.getByRole('button', { name: 'Set limits' }).click();
   await expectText(page, 'Enter this limit, a rate or both.');
   await page.getByLabel('Tasks in progress').fill('9');
@@ -64,42 +65,47 @@ it('An operator may lower the limits of a key but not raise them, and a viewer m
   await expectShown(toast(page, /were not set.*needs the permission "admin"/));
   await page.getByLabel('Tasks in progress').fill('1');
   await page.getByRole('button', { name: 'Set limits' }).click();
-  await expectShown(rowWith(page, table, '1 in progress'));
+  await expectShown(rowWith(page, table, 'big').getByText('Limited to 1 in progress'));
   await chooseAction(page, 'Pause a key');
   await page.getByRole('textbox', { name: 'Limit key' }).fill('quiet');
   await page.getByLabel('Lasts').selectOption('an hour');
   await page.getByRole('button', { name: 'Pause key', exact: true }).click();
   await expectShown(rowWith(page, table, 'quiet').getByText(/^in /));
-  await page.getByRole('button', { name: 'Remove limits of key big' }).click();
-  await expectCount(rowsOf(page, table), 1);
+  await chooseAction(page, 'Remove limits', 'Actions for key big');
+  await expectShown(rowWith(page, table, 'big').getByText('0 of 3'));
+  await expectGone(page.getByText('Limited to'));
 
   await stage.open(`/queues/${queue}`, await signInNew(stage.spool, { role: 'viewer' }));
-  for (const name of ['Resume key quiet', 'Pause key big', 'Limit key big'])
+  for (const name of ['Resume key quiet', 'Pause key big'])
     await expectShown(page.getByRole('button', { name, disabled: true }));
+  await page.getByRole('button', { name: 'Actions for key big' }).click();
+  await expectShown(page.getByRole('menuitem', { name: 'Limit…', disabled: true }));
+  expect(await page.getByRole('menuitem', { disabled: false }).allTextContents()).toEqual(['Details']);
 });
 
 it('A temporary limit says what applies after its end', async () => {
   const queue = await calls().makeQueue();
   await stage.client.overrides.setLimits(queue, 'big', { maxInProgress: 4 });
   const page = await stage.open(`/queues/${queue}`);
-  await page.getByRole('button', { name: 'Change key big' }).click();
+  await chooseAction(page, 'Change limits…', 'Actions for key big');
   await page.getByLabel('Tasks in progress').fill('1');
   await page.getByLabel('Lasts').selectOption('an hour');
   await expectText(page, 'applies: no limit. The key’s present limits (4 in progress) do not return.');
   await expectNoBarrier(page);
   await page.getByRole('button', { name: 'Set limits' }).click();
-  await expectShown(rowWith(page, table, '1 in progress, then no limit'));
+  await expectShown(rowWith(page, table, 'big').getByText('1 in progress, then no limit'));
 });
 
-it('Many overrides have pages and a filter', async () => {
+it('The page of a queue leads to all its paused keys, which have a filter', async () => {
   const queue = await calls().makeQueue();
+  await calls().enqueue(queue, { limitKey: 'running' });
   for (let index = 10; index < 32; index += 1) await pause(queue, `key-${index}`);
   // Spool caches its problems, and one that appears on the open page moves the table.
   await until('the problem', async () => (await stage.client.problems.list({ queue })).items.length > 0);
   const page = await stage.open(`/queues/${queue}`);
   await expectSoundPage(page, table);
-  await page.getByRole('button', { name: 'Next', exact: true }).click();
-  await expectCount(rowsOf(page, table), 2);
+  await page.getByRole('link', { name: '22 paused or limited' }).click();
+  await expectRowCount(page, table, 22);
   await page.getByLabel('Complete key').fill('key-11');
   await expectShown(rowWith(page, table, 'key-11'));
   await expectCount(rowsOf(page, table), 1);
@@ -194,12 +200,12 @@ it('A changed limit keeps its end, unless the operator chooses another @slow', a
     await expectGone(page.getByRole('dialog'));
     return (await overrideOf(queue)).limits.until;
   };
-  await page.getByRole('button', { name: 'Change key big' }).click();
+  await chooseAction(page, 'Change limits…', 'Actions for key big');
   expect(await endAfterSetting(3)).toBe(limits.until);
   await chooseAction(page, 'Limit a key');
   await page.getByRole('textbox', { name: 'Limit key' }).fill('big');
   expect(await endAfterSetting(2)).toBe(limits.until);
-  await page.getByRole('button', { name: 'Change key big' }).click();
+  await chooseAction(page, 'Change limits…', 'Actions for key big');
   await page.getByLabel('Lasts').selectOption('until somebody ends it');
   expect(await endAfterSetting(1)).toBeNull();
 });

@@ -203,7 +203,7 @@ describe('a queue', () => {
     await page.locator('summary', { hasText: 'Limits' }).click();
     await page.getByRole('group', { name: 'Limits of each key' }).getByLabel('Tasks in progress').fill('1');
     await page.getByRole('button', { name: 'Save' }).click();
-    await expectShown(page.getByText('acme (1 of 1)'));
+    await expectShown(page.getByRole('row', { name: 'acme' }).getByRole('link', { name: '1 of 1 running' }));
     expect((await queues.get('limited')).limits).toEqual({ perKey: { maxInProgress: 1 } });
 
     await stage.open(`/tasks/${second.id}`);
@@ -232,7 +232,7 @@ describe('a queue', () => {
     await page.getByRole('button', { name: 'Save' }).click();
     await expectShown(page.getByText('4 of 10 enqueued or running'));
     expect((await queues.get('flooded')).limits).toEqual({ maxLive: 10 });
-    await page.getByRole('row', { name: '<b> & co 3 75%' }).getByRole('link').click();
+    await page.getByRole('row', { name: '<b> & co' }).getByRole('link', { name: '3 ready' }).click();
     const linkTo = (index: number) => page.getByRole('link', { name: batch.tasks[index].id, exact: true });
     await expectShown(linkTo(3));
     await expectGone(linkTo(0));

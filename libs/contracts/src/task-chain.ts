@@ -18,6 +18,7 @@ export const chainStep = z.object({
       attempt: true,
       scheduledAt: true,
       expired: true,
+      limitKey: true,
     })
     .optional()
     .describe('Missing if Spool no longer stores the task, or if you cannot access its queue.'),

@@ -2,30 +2,21 @@ import type { BodyOf } from '@spool/client';
 import { type KeyOverride, limitKey as limitKeySchema, limits, type routes } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { serverNowMs } from '../ui/time/clock.js';
-import { client, errorOf, useChange } from './client.js';
+import { client, errorOf, useChange, useRead } from './client.js';
 
-interface OverrideFilter {
-  readonly queue: string;
-  readonly limitKey?: string | undefined;
-  readonly cursor?: string | undefined;
-}
-
-const pageSize = 20;
 /** An override ends without an event. */
 const endCheckMs = 15_000;
 
 const endCheckOf = (overrides: readonly KeyOverride[] = []): number | false =>
   overrides.some((one) => (one.pause?.until ?? one.limits?.until ?? null) !== null) && endCheckMs;
 
-/** A page of a queue's overrides. The previous page stays until the next one is there. */
-export const useOverrides = (filter: OverrideFilter) =>
-  useQuery({
-    queryKey: ['overrides', filter.queue, filter.limitKey, filter.cursor],
-    queryFn: ({ signal }) => client.overrides.list({ ...filter, limit: pageSize }, { signal }),
-    placeholderData: (previous, query) => (query?.queryKey[1] === filter.queue ? previous : undefined),
-    refetchInterval: ({ state }) => endCheckOf(state.data?.items),
-    meta: { changes: ['queues'], queue: filter.queue },
-  });
+/** Whether a queue has a paused or limited key. */
+export const useHasOverrides = (queue: string) =>
+  useRead(
+    ['overrides', queue],
+    async (options) => (await client.overrides.list({ queue, limit: 1 }, options)).items.length > 0,
+    { changes: ['queues'], queue },
+  );
 
 /** How many overrides the console reads across all queues. */
 export const maxReadOverrides = 1_000;

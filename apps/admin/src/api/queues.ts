@@ -6,10 +6,9 @@ import {
   type QueueConfiguration,
   withShortRetention,
 } from '@spool/contracts';
-import { useQuery } from '@tanstack/react-query';
 import { client, useChange, useRead } from './client.js';
 import { useLiveList } from './live/live-list.js';
-import { useLive, type LiveScope } from './live/live-updates.js';
+import type { LiveScope } from './live/live-updates.js';
 import { savedExcept } from './lost-answers.js';
 import type { QueueSort } from './queue-sort.js';
 import { changePause, type PauseChange, type PauseState } from './pauses.js';
@@ -78,22 +77,11 @@ export const useQueueList = (text = '', sort?: QueueSort) => {
 };
 
 /** A queue with its configuration and counts. */
-export const useQueue = (name: string) =>
+export const useQueue = (name: string, scope = queuesAndCounts) =>
   useRead(['queues', 'detail', name], (options) => client.queues.get(name, options), {
-    ...queuesAndCounts,
+    ...scope,
     queue: name,
   });
-
-/** The limit keys with the most enqueued tasks. The service keeps an estimate for 10 s, also past the last event. */
-export const useBacklog = (name: string) => {
-  const isLive = useLive().state === 'live';
-  return useQuery({
-    queryKey: ['backlog', name],
-    queryFn: ({ signal }) => client.queues.backlog(name, { signal }),
-    refetchInterval: ({ state }) => isLive && state.data?.estimated === true && 15_000,
-    meta: { changes: ['tasks'], queue: name, minIntervalMs: 5_000 },
-  });
-};
 
 const saveQueue = (name: string, configuration: QueueConfiguration, onlyVersion?: number): Promise<Queue> =>
   client.queues.put(name, withShortRetention(configuration), {

@@ -114,6 +114,13 @@ const threadRoute = createRoute({
   component: lazyPage(() => import('../pages/threads/thread-page.js'), 'ThreadPage'),
 });
 
+const limitKeysRoute = createRoute({
+  getParentRoute: () => consoleRoute,
+  path: '/limit-keys',
+  validateSearch: search.limitKeysSearch,
+  component: lazyPage(() => import('../pages/limit-keys/limit-keys-page.js'), 'LimitKeysPage'),
+});
+
 const joinsRoute = createRoute({
   getParentRoute: () => consoleRoute,
   path: '/joins',
@@ -216,6 +223,7 @@ const routeTree = rootRoute.addChildren([
     taskRoute,
     threadsRoute,
     threadRoute,
+    limitKeysRoute,
     joinsRoute,
     joinRoute,
     dlqRoute,

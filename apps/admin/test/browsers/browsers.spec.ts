@@ -74,6 +74,7 @@ const pages = {
   task: '/tasks/1',
   threads: '/threads',
   thread: '/threads/line?threadId=$threadId',
+  'limit keys': '/limit-keys',
   joins: '/joins',
   join: '/joins/$joinId',
   errors: '/dlq',

@@ -13,6 +13,7 @@ import {
   IconServer2,
   IconSettings,
   IconStack2,
+  IconUsers,
 } from '@tabler/icons-react';
 import { Link, useLocation, useNavigate } from '@tanstack/react-router';
 import { useDeadCount } from '../../api/queue-names.js';
@@ -27,6 +28,7 @@ const groups = [
       { to: '/queues', label: 'Queues', key: 'q', icon: IconStack2 },
       { to: '/tasks', label: 'Tasks', key: 't', icon: IconListDetails },
       { to: '/threads', label: 'Threads', key: 'h', icon: IconLineDashed },
+      { to: '/limit-keys', label: 'Limit keys', key: 'm', icon: IconUsers },
       { to: '/joins', label: 'Joins', key: 'n', icon: IconArrowsJoin },
       { to: '/schedules', label: 'Schedules', key: 'c', icon: IconCalendarClock },
       { to: '/workers', label: 'Workers', key: 'w', icon: IconServer2 },

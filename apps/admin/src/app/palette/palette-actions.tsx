@@ -16,6 +16,7 @@ import { useAllOverrides } from '../../api/overrides.js';
 import { useMissingPermission } from '../../api/session.js';
 import { filterOf, useFirstMatches, useSuggestions } from '../../api/tasks.js';
 import { useMayOpen } from '../../features/addresses/page-access.js';
+import type { LimitKeysSearch } from '../../features/addresses/search.js';
 import { errorLine } from '../../features/errors/error-text.js';
 import { useKeyResumption } from '../../features/overrides/resume-key.js';
 import { describeError } from '../../features/reads/query-result.js';
@@ -71,6 +72,7 @@ const useOpenActions = () => {
     thread: (threadId: string, queue?: string) => () =>
       void navigate({ to: '/threads/line', search: { threadId, queue } }),
     tasks: (q: string) => () => void navigate({ to: '/tasks', search: { q } }),
+    limitKeys: (search: LimitKeysSearch) => () => void navigate({ to: '/limit-keys', search }),
     threads: (prefix: string) => () => void navigate({ to: '/threads', search: { prefix } }),
   };
 };
@@ -89,7 +91,7 @@ const pauseKeyAction = (text: string, queues: readonly string[]): Action => ({
   id: `Pause limit key ${text}`,
 });
 
-const keyTasksLabel = (text: string): string => `Tasks with limit key ${text}`;
+const keyLabel = (text: string): string => `Limit key ${text}`;
 
 /** The offers for a text that is a limit key in these queues. */
 const useKeyActions = (text: string, queues: readonly string[] = []): Action[] => {
@@ -102,7 +104,8 @@ const useKeyActions = (text: string, queues: readonly string[] = []): Action[] =
   if (queues.length === 0) return [];
   const filter = formatFilterPart({ key: 'key', value: text });
   return [
-    action(keyTasksLabel(text), opening.tasks(filter), `In ${queues.join(', ')}`),
+    action(keyLabel(text), opening.limitKeys({ key: text }), 'Its counts in each queue'),
+    action(`Tasks with limit key ${text}`, opening.tasks(filter), `In ${queues.join(', ')}`),
     ...(mayChange && paused.length > 0
       ? [action(`Resume limit key ${text}`, resume, `Paused in ${paused.join(', ')}`)]
       : []),
@@ -249,9 +252,10 @@ export const usePayloadActions = (text: string) => {
 /** Pages for a text as an id, whether or not it exists: a deleted task and a finished thread have pages too. */
 export const useIdActions = (text: string, found: readonly Action[]): Action[] => {
   const opening = useOpenActions();
-  const mayPause = useMissingPermission('operate') === null && limitKey.safeParse(text).success;
+  const mayBeKey = limitKey.safeParse(text).success;
+  const mayPause = useMissingPermission('operate') === null && mayBeKey;
   if (text === '') return [];
-  const isKnownKey = found.some(({ label }) => label === keyTasksLabel(text));
+  const isKnownKey = found.some(({ label }) => label === keyLabel(text));
   const all = [
     // The search comes first, because its page always exists.
     action(`Search tasks for ${filterOf(text)}`, opening.tasks(filterOf(text))),
@@ -259,6 +263,12 @@ export const useIdActions = (text: string, found: readonly Action[]): Action[] =
     action(`Thread ${text}`, opening.thread(text)),
     action(`Tasks of thread ${text}`, opening.tasks(formatFilterPart({ key: 'thread', value: text }))),
     action(`Threads with prefix ${text}`, opening.threads(text)),
+    ...(mayBeKey
+      ? [
+          action(keyLabel(text), opening.limitKeys({ key: text })),
+          action(`Limit keys with prefix ${text}`, opening.limitKeys({ prefix: text })),
+        ]
+      : []),
     ...(mayPause && !isKnownKey ? [pauseKeyAction(text, [])] : []),
   ];
   return all.filter(({ label = '' }) => found.every((other) => other.label !== label && other.id !== label));

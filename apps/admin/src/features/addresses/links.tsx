@@ -106,6 +106,16 @@ export const queueColumn = <Row extends { readonly queue: string | null }>(
   ...options,
 });
 
+/** A link to the rows of a limit key in all queues; a dash for none. */
+export const LimitKeyLink = ({ limitKey }: { readonly limitKey: string | undefined }) =>
+  limitKey === undefined ? (
+    <Dash />
+  ) : (
+    <Link to="/limit-keys" search={{ key: limitKey }} aria-label={limitKey}>
+      <Name text={limitKey} />
+    </Link>
+  );
+
 /** Links from tags to all their tasks. */
 export const TagLinks = ({ tags }: { readonly tags: readonly string[] }) => (
   <Group gap="xs">

@@ -4,6 +4,7 @@ import {
   consolePath,
   deadTaskGroupSort,
   deadTaskGroupStatus,
+  limitKeySort,
   operationAction,
   taskPhase,
   timestampIn,
@@ -67,6 +68,20 @@ export type TaskTab = NonNullable<z.output<typeof taskSearch>['tab']>;
 export const tasksSearch = taskSearch.extend({ q: text, open: text });
 
 export type TasksSearch = z.output<typeof tasksSearch>;
+
+const filledText = z.string().min(1).optional().catch(undefined);
+
+/** The list of limit keys; `key` is one complete key, and `cursor` the page. */
+export const limitKeysSearch = z.object({
+  queue: filledText,
+  prefix: filledText,
+  key: filledText,
+  show: choice(['overridden']),
+  sort: limitKeySort.optional().catch(undefined),
+  cursor: filledText,
+});
+
+export type LimitKeysSearch = z.output<typeof limitKeysSearch>;
 
 /** The list of joins. */
 export const joinsSearch = z.object({ queue: text, state: choice(['open', 'closed']) });

@@ -7,6 +7,7 @@ import { askToLimitKey, askToPauseKey } from './override-dialogs.js';
 import { useKeyResumption } from './resume-key.js';
 
 type Key = Pick<KeyOverride, 'queue' | 'limitKey'>;
+type LimitedKey = Key & Pick<KeyOverride, 'limits'>;
 
 const RowButton = (props: ActionButtonProps) => (
   <ActionButton
@@ -17,46 +18,32 @@ const RowButton = (props: ActionButtonProps) => (
   />
 );
 
-export const ResumeKeyAction = ({ queue, limitKey }: Key) => {
+/** Pauses or resumes a key. It is one button, so that it keeps the focus. */
+export const PauseKeyAction = ({ queue, limitKey, isPaused }: Key & { readonly isPaused: boolean }) => {
   const { resume, isPending } = useKeyResumption(limitKey, [queue]);
+  const label = isPaused ? 'Resume' : 'Pause';
   return (
     <RowButton
-      label="Resume"
-      name={`Resume key ${limitKey}`}
+      label={label}
+      name={`${label} key ${limitKey} in ${queue}`}
       isBusy={isPending}
-      isHidden={false}
-      onClick={resume}
+      onClick={isPaused ? resume : () => askToPauseKey(limitKey, [queue])}
     />
   );
 };
 
-export const RemoveLimitsAction = ({ queue, limitKey }: Key) => {
+export const RemoveLimitsAction = ({ queue, limitKey, limits }: LimitedKey) => {
   const { run, isPending } = useRemoveKeyLimits(queue, limitKey);
   const remove = () =>
     run(undefined, {
       notify: () => showSuccess(`Removed the limits of key ${limitKey} in ${queue}`),
       notifyFailure: (error) => showFailure(`The limits of key ${limitKey} were not removed`, error),
     });
-  return (
-    <RowButton
-      label="Remove limits"
-      name={`Remove limits of key ${limitKey}`}
-      isBusy={isPending}
-      isHidden={false}
-      onClick={remove}
-    />
-  );
+  return <RowButton label="Remove limits" isBusy={isPending} isHidden={limits === null} onClick={remove} />;
 };
 
-export const PauseKeyAction = ({ queue, limitKey }: Key) => (
-  <RowButton label="Pause" name={`Pause key ${limitKey}`} onClick={() => askToPauseKey(limitKey, [queue])} />
-);
-
-export const LimitKeyAction = ({
-  label,
-  ...key
-}: Key & Pick<KeyOverride, 'limits'> & { readonly label: string }) => (
-  <RowButton label={label} name={`${label} key ${key.limitKey}`} onClick={() => askToLimitKey(key)} />
+export const LimitKeyAction = (key: LimitedKey) => (
+  <RowButton label={key.limits === null ? 'Limit…' : 'Change limits…'} onClick={() => askToLimitKey(key)} />
 );
 
 /** The entries of a queue's menu, for keys that no list shows. */

@@ -21,7 +21,14 @@ interface LiveTableProps<Row> extends Pick<
   readonly isFullHeight?: boolean;
 }
 
-const EmptyNotice = ({ title, children }: { readonly title: string; readonly children: ReactNode }) => (
+/** Takes the place of a list without rows. */
+export const EmptyNotice = ({
+  title,
+  children,
+}: {
+  readonly title: string;
+  readonly children: ReactNode;
+}) => (
   <div className="notice">
     <h2>{title}</h2>
     <div className="notice-text">{children}</div>

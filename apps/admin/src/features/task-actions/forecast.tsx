@@ -13,7 +13,7 @@ import { useForecast } from '../../api/threads.js';
 import { DialogAction } from '../../ui/buttons/buttons.js';
 import { IsolatedText, UntrustedText } from '../../ui/text/text.js';
 import { RelativeTime } from '../../ui/time/time.js';
-import { TaskLink, ThreadLink } from '../addresses/links.js';
+import { LimitKeyLink, TaskLink, ThreadLink } from '../addresses/links.js';
 import { SideEffectsWarning } from '../operations/side-effects.js';
 import { describeAuthor, describeKeyPause } from '../overrides/override-text.js';
 import { AuthoredText } from '../reads/authored-text.js';
@@ -129,6 +129,11 @@ const NextTask = ({ task, children }: { readonly task: TaskSummary; readonly chi
     {task.threadId !== null && (
       <>
         of <ThreadLink threadId={task.threadId} queue={task.queue} />{' '}
+      </>
+    )}
+    {task.limitKey !== undefined && (
+      <>
+        with key <LimitKeyLink limitKey={task.limitKey} />{' '}
       </>
     )}
     {children}

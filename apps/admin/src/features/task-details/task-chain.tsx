@@ -1,11 +1,12 @@
 import { Button } from '@mantine/core';
 import { type ChainStep, counted, formatCount } from '@spool/contracts';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { useChain } from '../../api/tasks.js';
 import { Section } from '../../ui/page/page.js';
 import { nameColumn, typeColumnOf, type Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
 import { Dash, UntrustedText } from '../../ui/text/text.js';
+import { useColumnsWithKey } from '../addresses/limit-key-column.js';
 import { QueueLink, TaskLink } from '../addresses/links.js';
 import { PartResult } from '../reads/query-result.js';
 import { BriefTaskBadge, taskStatusLabel } from '../tasks/task-status.js';
@@ -73,6 +74,8 @@ const columnsOf = (ownId: string): Column<ChainStep>[] => [
   },
 ];
 
+const limitKeyOfStep = ({ task }: ChainStep) => task?.limitKey;
+
 const ChainGaps = ({ steps }: { readonly steps: readonly ChainStep[] }) => {
   const cut = steps.filter(({ continues }) => continues === true);
   const [first, last] = [cut[0], cut.slice(1).at(-1)];
@@ -106,6 +109,11 @@ export const ChainSection = ({ id }: ChainProps) => {
   const [showsAll, setShowsAll] = useState(false);
   const query = useChain(id);
   const count = query.data?.steps.length ?? 0;
+  const columns = useColumnsWithKey(
+    useMemo(() => columnsOf(id), [id]),
+    query.data?.steps ?? [],
+    limitKeyOfStep,
+  );
   return (
     <Section
       title="Chain"
@@ -122,7 +130,7 @@ export const ChainSection = ({ id }: ChainProps) => {
           <>
             <DataTable
               label="Steps"
-              columns={columnsOf(id)}
+              columns={columns}
               rows={showsAll ? steps : foldChain(steps, id)}
               rowKey={(step) => step.id}
             />

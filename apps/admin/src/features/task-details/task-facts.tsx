@@ -5,7 +5,7 @@ import { CopyIcon } from '../../ui/buttons/buttons.js';
 import { Facts } from '../../ui/page/page.js';
 import { IsolatedText, UntrustedText } from '../../ui/text/text.js';
 import { AbsoluteTime, RelativeTime } from '../../ui/time/time.js';
-import { JoinLink, QueueLink, TagLinks, TaskLink, ThreadLink } from '../addresses/links.js';
+import { JoinLink, LimitKeyLink, QueueLink, TagLinks, TaskLink, ThreadLink } from '../addresses/links.js';
 
 /** A time to the millisecond, and how long ago that is. */
 const PreciseTime = ({ at }: { readonly at: string }) => (
@@ -62,7 +62,7 @@ export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
         Attempt: `${task.attempt} of ${task.maxAttempts}`,
         'Refunded attempts': task.refundedAttempts,
         Priority: task.priority,
-        'Limit key': task.limitKey !== undefined && <UntrustedText text={task.limitKey} />,
+        'Limit key': task.limitKey !== undefined && <LimitKeyLink limitKey={task.limitKey} />,
         Scheduled: <PreciseTime at={task.scheduledAt} />,
         Expiry: task.expiresAt !== undefined && (
           <>

@@ -2,6 +2,7 @@ import { counted, type DeadTask, formatCount } from '@spool/contracts';
 import { IconHistory, IconLock, IconRepeat, type Icon } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
 import { useMemo } from 'react';
+import { keyOfTask, useColumnsWithKey } from '../../features/addresses/limit-key-column.js';
 import { queueColumn, ThreadLink } from '../../features/addresses/links.js';
 import { InQueue } from '../../features/addresses/queue-name.js';
 import { ErrorAbove, ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
@@ -183,5 +184,9 @@ export const useDeadTaskColumns = (
   errorAbove: string | undefined,
 ): readonly Column<DeadTask>[] => {
   const hasDrop = tasks.some(({ holds }) => holds !== undefined);
-  return useMemo(() => [...factsOf(errorAbove), ...(hasDrop ? [drop] : []), restart], [hasDrop, errorAbove]);
+  const columns = useMemo(
+    () => [...factsOf(errorAbove), ...(hasDrop ? [drop] : []), restart],
+    [hasDrop, errorAbove],
+  );
+  return useColumnsWithKey(columns, tasks, keyOfTask);
 };

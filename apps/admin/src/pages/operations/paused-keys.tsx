@@ -2,7 +2,7 @@
 import { Box } from '@mantine/core';
 import { counted, formatCount, limits, type OperationDetail, type OperationPreview } from '@spool/contracts';
 import { maxReadOverrides, useAllOverrides } from '../../api/overrides.js';
-import { ResumeKeyAction } from '../../features/overrides/override-actions.js';
+import { PauseKeyAction } from '../../features/overrides/override-actions.js';
 import { describeKeyPause } from '../../features/overrides/override-text.js';
 import { AuthoredText } from '../../features/reads/authored-text.js';
 import { IsolatedText } from '../../ui/text/text.js';
@@ -59,7 +59,7 @@ export const PausedKeysNotice = ({
           <AuthoredText
             text={`Restarted tasks wait, because key ${describeKeyPause(limitKey, queue, override)}.`}
           />{' '}
-          <ResumeKeyAction queue={queue} limitKey={limitKey} />
+          <PauseKeyAction queue={queue} limitKey={limitKey} isPaused />
         </p>
       ))}
       {state === 'canary' && (

@@ -3,7 +3,6 @@ import { QueueLink } from '../../features/addresses/links.js';
 import { describeRate } from '../../features/queues/limit-values.js';
 import { formatExactDuration } from '../../ui/format.js';
 import { Facts, Section } from '../../ui/page/page.js';
-import { IsolatedText } from '../../ui/text/text.js';
 import { RelativeTime } from '../../ui/time/time.js';
 
 interface QueueProps {
@@ -82,7 +81,7 @@ export const liveCountOf = ({ counts }: Queue): number =>
 export const Limits = ({ queue }: { readonly queue: QueueDetail }) => {
   const { maxInProgress, maxLive, rate, perKey } = queue.limits;
   if (queue.limitUsage === undefined && maxLive === undefined) return null;
-  const { inProgress = 0, rateFreeAt = null, busiestKeys = [] } = queue.limitUsage ?? {};
+  const { inProgress = 0, rateFreeAt = null } = queue.limitUsage ?? {};
   return (
     <Section title="Limits">
       <Facts
@@ -96,17 +95,6 @@ export const Limits = ({ queue }: { readonly queue: QueueDetail }) => {
           'Next dequeue': rate && (rateFreeAt === null ? 'allowed now' : <RelativeTime at={rateFreeAt} />),
           'Slots of a key': perKey?.maxInProgress,
           'Rate of a key': describeRate(perKey?.rate),
-          'Busiest keys':
-            perKey &&
-            (busiestKeys.length === 0
-              ? 'no key has a task in progress'
-              : busiestKeys.map((key, index) => (
-                  <span key={key.limitKey}>
-                    {index > 0 && ', '}
-                    <IsolatedText text={key.limitKey} /> (
-                    {describeSlots(key.inProgress, perKey.maxInProgress)})
-                  </span>
-                ))),
         }}
       />
     </Section>

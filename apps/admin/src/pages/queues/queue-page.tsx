@@ -14,10 +14,11 @@ import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useActivity } from '../../api/access.js';
 import { useTopErrorGroups } from '../../api/dead-tasks.js';
+import { useFirstKeys } from '../../api/limit-keys.js';
 import { useFirstWorkers, useProblems, useRecentErrors } from '../../api/monitoring.js';
-import { useOverrides } from '../../api/overrides.js';
+import { useHasOverrides } from '../../api/overrides.js';
 import { usePushResponses } from '../../api/push.js';
-import { useBacklog, useDeleteQueue, useQueue, useSetBreaker, useSetPaused } from '../../api/queues.js';
+import { useDeleteQueue, useQueue, useSetBreaker, useSetPaused } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActivitySection, initialActivity } from '../../features/activity/activity-section.js';
 import type { QueueSearch } from '../../features/addresses/search.js';
@@ -38,10 +39,9 @@ import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
 import { Page, PageActions, Section } from '../../ui/page/page.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import { RelativeTime } from '../../ui/time/time.js';
-import { BacklogSection } from './backlog-section.js';
 import { EnqueuePanel } from './enqueue-panel.js';
 import { FailedAttemptsSection } from './failed-attempts-section.js';
-import { OverridesSection } from './overrides-section.js';
+import { KeysSection } from './keys-section.js';
 import { PushPanel } from './push-form.js';
 import { PushSection, RefusedPushBanner } from './push-section.js';
 import { Configuration, Limits, liveCountOf } from './queue-facts.js';
@@ -204,6 +204,8 @@ const Heading = ({ queue, onEnqueue, onConfigure }: HeadingProps) => (
 
 const shownCounts = ['ready', 'inProgress', 'waiting', 'scheduled', 'backoff', 'dead', 'completed'] as const;
 const shownGroups = 6;
+/** Counting the keys of a larger queue takes too long for the page to wait. */
+const quicklyCountedTasks = 100_000;
 
 interface WorkersProps {
   readonly queue: string;
@@ -287,13 +289,12 @@ const QueueDetails = ({ queue, search, onSearch, onConfigurePush }: QueueDetails
   const isPushed = queue.push !== null;
   const responses = usePushResponses(name, isPushed);
   const [wasPushed] = useState(isPushed);
-  const backlog = useBacklog(name);
-  const overrides = useOverrides({ queue: name });
-  // The sample of a large queue takes too long to wait for.
-  const [wasSmall] = useState(liveCountOf(queue) <= limits.countedByKey);
+  const keys = useFirstKeys(name);
+  const hasOverrides = useHasOverrides(name);
+  const [wasSmall] = useState(liveCountOf(queue) + queue.counts.dead <= quicklyCountedTasks);
   // They come first, and would move everything else.
   if (problems.isPending || errors.isPending || (wasPushed && responses.isLoading)) return <FactSkeletons />;
-  if (overrides.isPending || (wasSmall && backlog.isPending)) return <FactSkeletons />;
+  if (hasOverrides.isPending || (wasSmall && keys.isPending)) return <FactSkeletons />;
   const pushSection = <PushSection queue={name} push={queue.push} onConfigure={onConfigurePush} />;
   return (
     <>
@@ -301,7 +302,7 @@ const QueueDetails = ({ queue, search, onSearch, onConfigurePush }: QueueDetails
       {isPushed && <RefusedPushBanner queue={name} />}
       <SubjectProblems
         subject={{ type: 'queue', id: name }}
-        except={toldOtherwise(queue, Boolean(overrides.data?.items.length))}
+        except={toldOtherwise(queue, hasOverrides.data === true)}
       />
       {queue.description !== '' && (
         <p className="page-text">
@@ -317,8 +318,7 @@ const QueueDetails = ({ queue, search, onSearch, onConfigurePush }: QueueDetails
       <FailedAttemptsSection query={errors} queue={queue} />
       {isPushed && pushSection}
       <Limits queue={queue} />
-      <OverridesSection key={name} queue={name} perKey={queue.limits.perKey} />
-      <BacklogSection queue={name} query={backlog} />
+      <KeysSection queue={name} query={keys} />
       <QueueStatistics queue={name} isPaused={queue.paused} shown={search} onChange={onSearch} />
       <div className="section-columns">
         <Section title="Workers">

@@ -194,8 +194,10 @@ export const QueuesPage = () => {
       )}
       {overrides?.isWhole === false && (
         <p className="page-section faint">
-          Over {formatCount(maxReadOverrides)} keys are paused or limited, so this list may miss paused keys.
-          The page of a queue has all of them.
+          Over {formatCount(maxReadOverrides)} keys are paused or limited, so this list may miss paused keys.{' '}
+          <Link to="/limit-keys" search={{ show: 'overridden' }}>
+            Show all paused and limited keys
+          </Link>
         </p>
       )}
       <QueueExtras value={extras}>

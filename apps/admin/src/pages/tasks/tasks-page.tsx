@@ -10,6 +10,7 @@ import { getRouteApi, Link } from '@tanstack/react-router';
 import { useEffect } from 'react';
 import type { LiveList } from '../../api/live/live-list.js';
 import { useSuggestions, useTasks } from '../../api/tasks.js';
+import { keyOfTask, useColumnsWithKey } from '../../features/addresses/limit-key-column.js';
 import type { TasksSearch } from '../../features/addresses/search.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { FilterIssues } from '../../features/reads/query-result.js';
@@ -83,6 +84,7 @@ const TaskList = ({ list, search: { q, open }, onOpen }: TaskListProps) => {
   const selection = useSelection(list, { q });
   useSelectionAnnouncement(selection.keys.length, counted(selection.keys.length, 'task'));
   const filter = compileFilter(q ?? '');
+  const columns = useColumnsWithKey(taskColumns(filter, list.rows), list.rows, keyOfTask);
   if (filter.issues.length > 0)
     return <FilterIssues messages={filter.issues.map(({ message }) => message)} />;
   const isSelectable = selection.keys.length > 0 || list.rows.some(hasFailed);
@@ -94,7 +96,7 @@ const TaskList = ({ list, search: { q, open }, onOpen }: TaskListProps) => {
       <LiveTable
         isFullHeight
         label="Tasks"
-        columns={taskColumns(filter, list.rows)}
+        columns={columns}
         list={list}
         selection={isSelectable ? selection : undefined}
         isFiltered={q !== undefined}

@@ -2,6 +2,7 @@ import type { QueueNameList, TaskSummary } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { useNamedQueues } from '../../api/queue-names.js';
 import { useKeptTasks, type ThreadKey } from '../../api/threads.js';
+import { keyOfTask, useColumnsWithKey } from '../../features/addresses/limit-key-column.js';
 import { queueColumn, taskColumn } from '../../features/addresses/links.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { PartResult } from '../../features/reads/query-result.js';
@@ -44,7 +45,7 @@ const KeptTasks = ({ thread, queues }: ThreadProps & { readonly queues: QueueNam
     >
       <LiveTable
         label="Finished tasks of the thread"
-        columns={columns}
+        columns={useColumnsWithKey(columns, list.rows, keyOfTask)}
         list={list}
         emptyText="Spool has no task with this thread id. Check the id, or the retention of the queue."
       />

@@ -12,6 +12,7 @@ import {
   type MemberRow,
   type ThreadKey,
 } from '../../api/threads.js';
+import { useColumnsWithKey } from '../../features/addresses/limit-key-column.js';
 import { HiddenTask, QueueLink, TaskLink } from '../../features/addresses/links.js';
 import { ErrorAbove, ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import { BelowProblems } from '../../features/problems/subject-problems.js';
@@ -118,6 +119,7 @@ const columnsOf = (
 ];
 
 const keyOfRow = ({ key }: ThreadTaskRow): string => key;
+const limitKeyOfRow = (row: ThreadTaskRow) => (row.kind === 'hidden' ? undefined : row.task.limitKey);
 /** The interval at which the positions of the dead tasks are updated. */
 const updateIntervalMs = 5_000;
 
@@ -173,7 +175,7 @@ const ThreadTasks = ({
       {dead === undefined && deadError !== null && <PartUnknown name="Dead tasks" error={deadError} />}
       <LiveTable
         label="Tasks of the thread"
-        columns={columns}
+        columns={useColumnsWithKey(columns, list.rows, limitKeyOfRow)}
         list={list}
         emptyText="The thread has no waiting or running task."
       />

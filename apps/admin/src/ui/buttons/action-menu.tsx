@@ -1,5 +1,5 @@
-import { Button, Menu } from '@mantine/core';
-import { IconChevronDown } from '@tabler/icons-react';
+import { ActionIcon, Button, Menu } from '@mantine/core';
+import { IconChevronDown, IconDots } from '@tabler/icons-react';
 import { createContext, useContext, useId, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { visibleNode } from '../text/text.js';
 import './action-menu.css';
@@ -69,6 +69,8 @@ const Entry = ({ entry, onSelect }: { readonly entry: MenuEntry; readonly onSele
 interface ActionMenuProps {
   /** The accessible name, which tells the menus of a page apart. */
   readonly name?: string;
+  /** Whether the button is a small icon, which fits into a table's row. */
+  readonly isInRow?: boolean;
   readonly children: ReactNode;
 }
 
@@ -76,7 +78,7 @@ interface ActionMenuProps {
  * Shows the action buttons within it as the entries of a menu, destructive ones last. The actions stay mounted while
  * the menu is closed, so that their dialogs live on and the palette offers them.
  */
-export const ActionMenu = ({ name = 'More actions', children }: ActionMenuProps) => {
+export const ActionMenu = ({ name = 'More actions', isInRow = false, children }: ActionMenuProps) => {
   const [entries, setEntries] = useState<Entries>(new Map());
   const button = useRef<HTMLButtonElement>(null);
   const shown = [...entries]
@@ -96,14 +98,27 @@ export const ActionMenu = ({ name = 'More actions', children }: ActionMenuProps)
         transitionProps={{ duration: 0 }}
       >
         <Menu.Target>
-          <Button
-            ref={button}
-            variant="default"
-            aria-label={name}
-            rightSection={<IconChevronDown size={14} aria-hidden />}
-          >
-            More
-          </Button>
+          {isInRow ? (
+            <ActionIcon
+              ref={button}
+              className="row-menu"
+              variant="subtle"
+              size={24}
+              aria-label={name}
+              title="More"
+            >
+              <IconDots size={16} aria-hidden />
+            </ActionIcon>
+          ) : (
+            <Button
+              ref={button}
+              variant="default"
+              aria-label={name}
+              rightSection={<IconChevronDown size={14} aria-hidden />}
+            >
+              More
+            </Button>
+          )}
         </Menu.Target>
         <Menu.Dropdown className="action-menu">
           {shown.map(([id, entry]) => (

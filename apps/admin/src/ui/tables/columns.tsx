@@ -35,8 +35,10 @@ export interface Column<Row> {
   readonly isTicking?: boolean;
   /** Whether a cell can have a second line. The rows are then higher at every width, so that a panel moves none. */
   readonly hasTwoLines?: boolean;
-  /** Whether a phone gives the cell the whole width: above the other cells if it is the first, and else below them. */
+  /** Whether a phone gives the cell the whole width: above the other cells if it is the first or follows it, and else below them. */
   readonly hasOwnLineOnPhone?: boolean;
+  /** Whether the cell has the whole width below the other cells, at every width. */
+  readonly hasOwnLine?: boolean;
 }
 
 /** Fits the longest relative time, `23 h 59 min ago`, in one line. */

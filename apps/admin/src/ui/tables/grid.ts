@@ -20,7 +20,8 @@ const maxNameWidth = 420;
 
 const isOnPhone = <Row>({ showsOnPhone = true }: Column<Row>): boolean => showsOnPhone;
 const isWhenNarrow = <Row>(column: Column<Row>): boolean => column.showsWhenNarrow ?? isOnPhone(column);
-const isOnOwnLine = <Row>(column: Column<Row>): boolean => column.hasOwnLineOnPhone === true;
+const isOnOwnLine = <Row>(column: Column<Row>): boolean =>
+  column.hasOwnLineOnPhone === true || column.hasOwnLine === true;
 
 const longest = (texts: readonly (string | null | undefined)[]): number =>
   texts.reduce<number>((most, text) => Math.max(most, text?.length ?? 0), 0);
@@ -100,7 +101,7 @@ export const gridVariables = <Row>(
   });
   const template = (shown: readonly Column<Row>[], isPhone: boolean): string =>
     templateOf(
-      shown.map((column) => trackOf(column, isPhone)),
+      shown.filter(({ hasOwnLine }) => hasOwnLine !== true).map((column) => trackOf(column, isPhone)),
       hasSelection ? [checkboxWidth] : [],
       isPhone,
     );
@@ -127,7 +128,8 @@ export const cellClasses = <Row>(column: Column<Row>): string =>
     column.align === 'end' && 'cell-end',
     !isOnPhone(column) && 'cell-not-on-phone',
     !isWhenNarrow(column) && 'cell-not-when-narrow',
-    isOnOwnLine(column) && 'cell-own-line',
+    column.hasOwnLineOnPhone === true && 'cell-own-line',
+    column.hasOwnLine === true && 'cell-last-line',
   ]
     .filter((name) => name !== false)
     .join(' ');
@@ -144,7 +146,10 @@ const linesOf = <Row>(columns: readonly Column<Row>[]): number =>
 
 /** The height of each row of a table. */
 export const rowHeightOf = <Row>(columns: readonly Column<Row>[], isPhone: boolean): number => {
-  if (!isPhone) return linesOf(columns) === 2 ? twoLineHeight : oneLineHeight;
+  if (!isPhone)
+    return linesOf(columns) === 2 || columns.some(({ hasOwnLine }) => hasOwnLine)
+      ? twoLineHeight
+      : oneLineHeight;
   const shown = columns.filter(isOnPhone);
   const own = shown.filter(isOnOwnLine);
   if (own.length === 0) return minPhoneHeight;

@@ -24,8 +24,8 @@ const originsOf = ({ restartedFrom, deadLetter, followsFrom }: TaskSummary): Lin
 ];
 
 const shownOf = (task: TaskSummary): ChainStep['task'] => {
-  const { queue, type, state, phase, attempt, scheduledAt, expired } = task;
-  return { queue, type, state, phase, attempt, scheduledAt, expired };
+  const { queue, type, state, phase, attempt, scheduledAt, expired, limitKey } = task;
+  return { queue, type, state, phase, attempt, scheduledAt, expired, limitKey };
 };
 
 /** How many tasks have their follow-up ids read at once. It is small, because each task can have 1,000 follow-ups. */
