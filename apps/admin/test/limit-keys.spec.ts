@@ -1,5 +1,5 @@
 // @nightly It follows long paths in a browser.
-import { describe, expect, it } from '@jest/globals';
+import { describe, it } from '@jest/globals';
 import { signInNew } from '@spool/test-bed/support/callers.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { makeDead } from '@spool/test-bed/support/operation-calls.js';
@@ -32,7 +32,7 @@ const table = 'Limit keys';
 const hourMs = 3_600_000;
 const lasting = { keepaliveTimeoutMs: hourMs };
 
-const addressOf = (search: Record<string, string>): string => `/limit-keys?${new URLSearchParams(search)}`;
+const addressOf = (search: Record<string, string>): string => `/limit-keys?${new URLSearchParams(search).toString()}`;
 
 /** Gives a key another number of tasks in each state, so that a link to the wrong list shows. */
 const fillStates = async (queue: string, limitKey: string) => {
