@@ -32,7 +32,8 @@ const table = 'Limit keys';
 const hourMs = 3_600_000;
 const lasting = { keepaliveTimeoutMs: hourMs };
 
-const addressOf = (search: Record<string, string>): string => `/limit-keys?${new URLSearchParams(search).toString()}`;
+const addressOf = (search: Record<string, string>): string =>
+  `/limit-keys?${new URLSearchParams(search).toString()}`;
 
 /** Gives a key another number of tasks in each state, so that a link to the wrong list shows. */
 const fillStates = async (queue: string, limitKey: string) => {
@@ -186,11 +187,11 @@ describe('A row', () => {
     await makeDead(calls, queue, [{ limitKey: 'globex' }]);
     await calls.enqueue(queue, { limitKey: 'globex' });
     await calls.fail([await calls.takeOne(queue)], { retryAfterMs: hourMs });
-    const { backoff, dead } = await fillStates(queue, limitKey);
+    const { failing, dead } = await fillStates(queue, limitKey);
     const page = await stage.open(addressOf({ queue }));
 
     for (const [action, count] of [
-      ['Retry now…', backoff],
+      ['Retry now…', failing],
       ['Restart…', dead],
     ] as const) {
       await chooseAction(page, action, `Actions for key ${limitKey}`);
@@ -226,7 +227,7 @@ describe('A row', () => {
     await chooseAction(page, 'Details', 'Actions for key acme');
 
     const details = page.getByRole('dialog');
-    await expectShown(details.getByText(/support knows of it · by operator:admin .* · ends in/));
+    await expectShown(details.getByText(/support knows of it · by API key .* · ends in/));
     await expectShown(details.getByText(/Limited to 1 in progress · A small server · by .* · no end/));
     await expectNoBarrier(page);
     await details.getByRole('link', { name: '3 backoff' }).click();

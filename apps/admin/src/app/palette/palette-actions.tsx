@@ -263,12 +263,7 @@ export const useIdActions = (text: string, found: readonly Action[]): Action[] =
     action(`Thread ${text}`, opening.thread(text)),
     action(`Tasks of thread ${text}`, opening.tasks(formatFilterPart({ key: 'thread', value: text }))),
     action(`Threads with prefix ${text}`, opening.threads(text)),
-    ...(mayBeKey
-      ? [
-          action(keyLabel(text), opening.limitKeys({ key: text })),
-          action(`Limit keys with prefix ${text}`, opening.limitKeys({ prefix: text })),
-        ]
-      : []),
+    ...(mayBeKey ? [action(`Limit keys with prefix ${text}`, opening.limitKeys({ prefix: text }))] : []),
     ...(mayPause && !isKnownKey ? [pauseKeyAction(text, [])] : []),
   ];
   return all.filter(({ label = '' }) => found.every((other) => other.label !== label && other.id !== label));

@@ -28,6 +28,6 @@ export const useColumnsWithKey = <Row,>(
   return useMemo(() => {
     if (!hasKey) return columns;
     const position = columns.findIndex(({ name }) => name === 'Queue') + 1;
-    return columns.toSpliced(position, 0, limitKeyColumn(keyOf, { showsOnPhone, share: 150 }));
+    return columns.toSpliced(position, 0, limitKeyColumn(keyOf, { showsOnPhone }));
   }, [columns, hasKey, keyOf, showsOnPhone]);
 };

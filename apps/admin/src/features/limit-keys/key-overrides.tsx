@@ -30,7 +30,7 @@ const Terms = ({ reason, setBy, since, until }: OverrideTerms) => (
 /** Who has paused a key, why, and for how long. */
 export const KeyPause = ({ pause }: { readonly pause: OverrideTerms }) => (
   <span>
-    <StatusBadge status="paused" /> <Terms {...pause} />
+    <StatusBadge status="paused" /> · <Terms {...pause} />
   </span>
 );
 

@@ -53,7 +53,7 @@ const columnsOf = ({ hasQueues, hasPaused, sort }: Layout): readonly Column<KeyR
     showsWhenNarrow: onPhone.includes(name) || name === 'running',
   });
   return [
-    limitKeyColumn<KeyRow>(keyOfTask),
+    limitKeyColumn<KeyRow>(keyOfTask, { share: 260 }),
     ...(hasQueues ? [queueColumn<KeyRow>({ showsOnPhone: true, hasOwnLineOnPhone: true, share: 170 })] : []),
     ...keyCounts
       .filter(({ name }) => name !== 'paused' || hasPaused || sort === name)

@@ -140,19 +140,21 @@ const twoLineHeight = 42;
 const minPhoneHeight = 44;
 const lineHeight = 18;
 const phonePadding = 18;
+/** Sets a row's last line apart from the next row. */
+const lastLinePadding = 6;
 
 const linesOf = <Row>(columns: readonly Column<Row>[]): number =>
   columns.some(({ hasTwoLines }) => hasTwoLines) ? 2 : 1;
 
 /** The height of each row of a table. */
 export const rowHeightOf = <Row>(columns: readonly Column<Row>[], isPhone: boolean): number => {
-  if (!isPhone)
-    return linesOf(columns) === 2 || columns.some(({ hasOwnLine }) => hasOwnLine)
-      ? twoLineHeight
-      : oneLineHeight;
+  const hasLastLine = columns.some(({ hasOwnLine }) => hasOwnLine);
+  if (!isPhone && hasLastLine) return twoLineHeight + lastLinePadding;
+  if (!isPhone) return linesOf(columns) === 2 ? twoLineHeight : oneLineHeight;
   const shown = columns.filter(isOnPhone);
   const own = shown.filter(isOnOwnLine);
   if (own.length === 0) return minPhoneHeight;
   const others = shown.filter((column) => !isOnOwnLine(column));
-  return phonePadding + lineHeight * sumOf([linesOf(others), ...own.map((column) => linesOf([column]))]);
+  const lines = sumOf([linesOf(others), ...own.map((column) => linesOf([column]))]);
+  return phonePadding + lineHeight * lines + (hasLastLine ? lastLinePadding : 0);
 };
