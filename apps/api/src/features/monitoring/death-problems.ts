@@ -76,8 +76,11 @@ const unkeptErrorOf = ({ attempts: { failures } }: QueueFacts, nowMs: number): Q
     }))
     .filter(({ deaths }) => deaths > 0)
     .sort((left, right) => right.deaths - left.deaths);
-  if (most === undefined) return failures?.unkeptDeath ?? null;
-  return { ...most.error, isOneOfSeveral: others.length > 0 };
+  if (most !== undefined) return { ...most.error, isOneOfSeveral: others.length > 0 };
+  const death = failures?.unkeptDeath ?? null;
+  if (death === null) return null;
+  // The stored death has no headline, but the tally of its error has one while the death is its latest failure.
+  return failures?.errors.find(({ taskId, atMs }) => taskId === death.taskId && atMs === death.atMs) ?? death;
 };
 
 const ofDeaths = (queue: QueueFacts, sinceMs: number, { text, error, ...rest }: Deaths): HealthProblem =>
