@@ -310,6 +310,13 @@ describe('The command line: the DLQ and operations', () => {
     expect(await run(`dead list -q ${queue}`)).toMatch(/QUEUE +THREAD/);
   });
 
+  it('keeps to the limit key of a restart when it offers to restart later deaths', async () => {
+    const [queue, limitKey] = [await tasks.makeQueue(), "Ann's $hop"];
+    await makeDeadTasks(tasks, queue, repeat(2, { limitKey }));
+    const { stderr } = await cli.run(['dead', 'restart', '--limit-key', limitKey, '--first', '1', '--yes']);
+    expect(stderr).toContain(String.raw`--limit-key='Ann'\''s $hop'`);
+  });
+
   it('names the command that restarts dead canary tasks and keeps the order of their threads', async () => {
     await tasks.putQueue('in-order', {});
     await tasks.enqueueBatch(

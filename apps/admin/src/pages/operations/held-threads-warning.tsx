@@ -10,8 +10,8 @@ interface HeldThreadsWarningProps {
 }
 
 /** A drop has no such filters, so it would select more than the deletion. */
-const isDroppable = ({ type, tag, joinId, error, q, group }: BulkActionSearch): boolean =>
-  (type ?? tag ?? joinId ?? error ?? q ?? groupFilterOf(group).groups) === undefined;
+const isDroppable = ({ type, tag, limitKey, joinId, error, q, group }: BulkActionSearch): boolean =>
+  (type ?? tag ?? limitKey ?? joinId ?? error ?? q ?? groupFilterOf(group).groups) === undefined;
 
 /** Warns that a bulk deletion leaves threads held, and leads to the plan that drops their dead tasks. */
 export const HeldThreadsWarning = ({ held: { count, waiting, sample }, search }: HeldThreadsWarningProps) => {

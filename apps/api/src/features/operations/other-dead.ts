@@ -32,12 +32,13 @@ const readByFilter = async (
   operation: OperationDetail,
   visible: readonly QueueRecord[],
 ): Promise<SimilarTasks> => {
-  const { queue, queues, threadId, type, tag, joinId, errorType, group, groups, holdsThread } =
+  const { queue, queues, threadId, type, tag, limitKey, joinId, errorType, group, groups, holdsThread } =
     operation.filter;
   const named = visible.filter(({ name }) => name === (queue ?? name) && queues?.includes(name) !== false);
   return await readMatchingDead(sql, {
     type,
     tag,
+    limitKey,
     joinId,
     errorType,
     group,

@@ -54,6 +54,16 @@ describe('The similar dead tasks of a restart', () => {
     );
   });
 
+  it('of a limit key are only those of that key', async () => {
+    const queue = await here.makeQueue();
+    await die(queue, 'Carrier', { limitKey: 'acme' });
+    const { id } = await operations.run({ action: 'restart', filter: { queue, limitKey: 'acme' } });
+    await workOff(here, queue);
+    await die(queue, 'Carrier', { limitKey: 'bolt' });
+    const late = await die(queue, 'Carrier', { limitKey: 'acme' });
+    expect((await operations.get(id)).otherDead).toMatchObject({ count: 1, ids: late });
+  });
+
   it('include a held thread outside its filter, but no other excluded task and none of its own', async () => {
     const queue = await holdingQueue();
     const held = await die(queue, 'Carrier');

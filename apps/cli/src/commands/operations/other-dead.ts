@@ -17,6 +17,10 @@ const groupIds = (groups: readonly Pick<PreviewedGroup, 'group'>[]): string =>
 
 const offer = 'To preview and confirm a restart by these errors: spool dead restart --group';
 
+/** The offer keeps to the customer of the restart. A key can be any text, so it is quoted for a shell. */
+const keyOption = ({ filter: { limitKey } }: OperationDetail): string =>
+  limitKey === undefined ? '' : ` --limit-key='${limitKey.replaceAll("'", `'\\''`)}'`;
+
 export const noteOtherDead = ({ output }: CommandContext, operation: OperationDetail): void => {
   const unoffered = describeUnoffered(operation);
   if (unoffered !== null) output.note(unoffered);
@@ -30,7 +34,7 @@ export const noteOtherDead = ({ output }: CommandContext, operation: OperationDe
   for (const group of groups) output.note(`  ${isLowerBound ? 'at least ' : ''}${describeGroup(group)}`);
   const from = isLowerBound ? operation.filter.from : oldestDiedAt;
   output.note(
-    `${offer} ${groupIds(groups)}${from ? ` --from ${from}` : ''}${heldThreads === count ? ' --holds-thread' : ''}`,
+    `${offer} ${groupIds(groups)}${keyOption(operation)}${from ? ` --from ${from}` : ''}${heldThreads === count ? ' --holds-thread' : ''}`,
   );
 };
 
