@@ -15,6 +15,8 @@ const countDeadByKey = `(
     SELECT limit_key FROM dead_tasks FORCE INDEX (dead_tasks_by_group)
     WHERE error_group = ? ORDER BY died_at DESC, id DESC LIMIT ?) d
   GROUP BY d.limit_key)`;
+const selectKeyedQueue = `(
+  SELECT queue_id FROM dead_tasks FORCE INDEX (dead_tasks_by_key) WHERE queue_id = ? AND limit_key IS NOT NULL LIMIT 1)`;
 const selectKeysOfTasks = `
   SELECT j.id, COALESCE(t.limit_key, d.limit_key, f.limit_key) AS limit_key FROM ${idTable} j
   LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
@@ -41,9 +43,11 @@ const sharesOf = (groups: readonly Group[]): (Group & { readonly rows: number })
 /** Returns a map from error group to the keys of its dead tasks. A group without keys has no entry. */
 export const readKeysOfGroups = async (
   sql: Sql,
-  groups: readonly Group[],
+  groups: readonly (Group & { readonly queueId: number })[],
 ): Promise<Map<string, ErrorKeys>> => {
-  const shares = sharesOf(groups);
+  const queueIds = Array.from(new Set(groups.map(({ queueId }) => queueId)), (id) => [id]);
+  const keyed = await selectEach<{ queue_id: number }>(sql, selectKeyedQueue, queueIds);
+  const shares = sharesOf(groups.filter(({ queueId }) => keyed.some((row) => row.queue_id === queueId)));
   const found = await selectEach<{ grp: string; limit_key: Buffer | null; tasks: number | string }>(
     sql,
     countDeadByKey,
