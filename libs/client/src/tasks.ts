@@ -238,9 +238,12 @@ export class Tasks {
     return this.transport.call(routes.deleteTask, { params: { id } }, options);
   }
 
-  /** Deletes up to 1,000 tasks as {@link Tasks.delete} does, and returns one result per id. */
-  deleteBatch(ids: readonly string[], options?: CallOptions) {
-    return this.transport.call(routes.deleteTasks, { body: { ids: [...ids] } }, options);
+  /** Deletes up to 1,000 tasks as {@link Tasks.delete} does, and returns one result per id. A `reason` goes into the history of their threads. */
+  deleteBatch(
+    ids: readonly string[],
+    { reason, ...options }: CallOptions & { readonly reason?: string | undefined } = {},
+  ) {
+    return this.transport.call(routes.deleteTasks, { body: { ids: [...ids], reason } }, options);
   }
 
   /**

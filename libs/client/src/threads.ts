@@ -55,7 +55,10 @@ export class Threads {
     return this.transport.call(routes.listMembers, { params: { threadId }, query }, options);
   }
 
-  /** Lists the attempts that ran in a thread, newest first. This also works after the thread has ended. */
+  /**
+   * Lists the attempts that ran in a thread, newest first. Each page also has the `events` of its time: holds, and tasks
+   * that left without completing. This also works after the thread has ended.
+   */
   history(threadId: string, query: QueryOf<typeof routes.listThreadHistory> = {}, options?: CallOptions) {
     if (isDotSegment(threadId)) {
       const ofThread = { ...query, threadId };

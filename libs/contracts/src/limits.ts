@@ -94,6 +94,8 @@ export const limits = {
   stripHistoryMs: 7_200_000,
   /** Up to here, a strip counts the tasks that run before a task. */
   stripTasksCounted: 20_000,
+  /** Up to here, the summary of a thread's history counts its completed tasks, and likewise its events. */
+  historyCounted: 100_000,
   labelCharacters: 100,
   descriptionCharacters: 500,
   reasonCharacters: 500,

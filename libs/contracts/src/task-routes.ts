@@ -132,7 +132,13 @@ export const taskRoutes = {
     action: 'task.delete',
     summary: 'Delete several tasks in any state',
     query: noMembers,
-    body: taskIds,
+    body: taskIds.extend({
+      reason: z
+        .string()
+        .max(limits.reasonCharacters)
+        .optional()
+        .describe('Why you delete the tasks, for the audit log and the history of their threads.'),
+    }),
     responses: { 200: resultsOf(deleteResult) },
   }),
 };

@@ -8,6 +8,7 @@ import { pageOf, paging } from './paging.js';
 import { route } from './route.js';
 import { queueName, taskId, threadId, wholeNumberText } from './scalars.js';
 import { taskSummary } from './task.js';
+import { threadEvent, threadEventKind } from './thread-event.js';
 import { hiddenMember, threadHold, threadMember, threadSummary } from './thread.js';
 import { timestampOut } from './time.js';
 
@@ -20,6 +21,17 @@ export const stripTask = z.object({
   expiresAt: timestampOut.optional().describe('When a waiting task expires.'),
 });
 export type StripTask = z.infer<typeof stripTask>;
+
+/** A task in a strip that has left its thread, and that `ended` does not have. */
+export const stripGap = z.object({
+  ...threadEvent.shape,
+  taskId,
+  queue: queueName,
+  afterwards: threadEventKind
+    .optional()
+    .describe('`restarted`, `dropped` or `deleted`, if that has happened to the task since.'),
+});
+export type StripGap = z.infer<typeof stripGap>;
 
 /** Why a thread makes no progress. */
 export const stuckReason = z
@@ -38,6 +50,11 @@ export const threadStrip = z.object({
   ended: z
     .array(stripTask)
     .describe('The latest tasks that completed, are dead or were forwarded, oldest first.'),
+  gaps: z
+    .array(stripGap)
+    .describe(
+      'The other tasks that left the thread in the same time, such as cancelled and deleted ones, oldest first.',
+    ),
   hasMoreEnded: z.boolean().describe('Whether earlier tasks of the period are left out.'),
   front: threadMember
     .nullable()

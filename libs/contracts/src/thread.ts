@@ -8,6 +8,7 @@ import { route } from './route.js';
 import { queueName, taskId, threadId } from './scalars.js';
 import { nextStep } from './explanation.js';
 import { deadTaskGone, holdRootCause, taskAttempt, taskError, taskSummary } from './task.js';
+import { historySummary, threadEvent } from './thread-event.js';
 import { timestampIn, timestampOut } from './time.js';
 
 /** A member in a queue that the caller may not read. */
@@ -92,7 +93,7 @@ export const threadQuery = z.strictObject({
 export type ThreadQuery = z.output<typeof threadQuery>;
 
 const historyFrom = {
-  from: timestampIn.optional().describe('Leaves out attempts that ended before this time.'),
+  from: timestampIn.optional().describe('Leaves out the attempts and events before this time.'),
 };
 /** Selects the threads of one queue, for queues with `threadScope: "queue"`. */
 export const threadScopeQuery = z.strictObject({ queue: queueName.optional() });
@@ -128,10 +129,16 @@ export type ThreadRun = z.infer<typeof threadRun>;
 /** A page of a thread's history. */
 export const threadHistory = z.object({
   ...pageOf(threadRun).shape,
+  events: z
+    .array(threadEvent)
+    .describe(
+      `What else happened in the time that this page covers, newest first. \`limit\` counts only the attempts, but a page ends early after ${limits.listItems} events.`,
+    ),
+  summary: historySummary.optional().describe('Present on the first page. `from` does not narrow it.'),
   lookedBackTo: timestampOut
     .nullable()
     .describe(
-      'When the oldest attempt of this page ended. Null if the page reaches `from`, or the oldest attempt that Spool keeps.',
+      'The time of the oldest attempt or event of this page. Null if the page reaches `from`, or the oldest entry that Spool keeps.',
     ),
 });
 export type ThreadHistory = z.infer<typeof threadHistory>;
@@ -169,9 +176,9 @@ export const threadRoutes = {
   }),
   listThreadHistory: route('GET', '/v1/threads/:threadId/history', {
     permission: ['read'],
-    summary: 'List the attempts that ran in a thread, newest first',
+    summary: 'List the attempts and events of a thread, newest first',
     description: paragraphs(
-      'You can still read the history after the thread has ended, for as long as Spool keeps its tasks. The history leaves out deleted tasks, and attempts that a worker released.',
+      '`events` has the holds, and each task that left the thread without completing, even if it was deleted (R34). You can still read the history after the thread has ended. It leaves out the attempts of deleted tasks, and attempts that a worker released.',
     ),
     params: threadParams,
     query: historyQuery,
@@ -179,7 +186,7 @@ export const threadRoutes = {
   }),
   listThreadHistoryByQuery: route('GET', '/v1/thread-history', {
     permission: ['read'],
-    summary: 'List the attempts that ran in a thread, with the thread id in the query',
+    summary: 'List the attempts and events of a thread, with the thread id in the query',
     query: historyByThreadQuery,
     responses: { 200: threadHistory },
   }),

@@ -31,6 +31,19 @@ export const systemCaller: Caller = {
   sharesThreads: true,
 };
 
+/** Who has caused a change, by the {@link Caller.name}, and why. */
+export interface Cause {
+  readonly by: string;
+  readonly reason: string | null;
+}
+
+export const systemCause: Cause = { by: systemCaller.name, reason: null };
+
+export const causeOf = ({ caller }: AuditContext, reason: string | null = null): Cause => ({
+  by: caller.name,
+  reason,
+});
+
 /** Whether a caller may access a queue. A queue that the caller may not access is reported as not existing. */
 export const coversQueue = (caller: Caller, queueName: string): boolean =>
   coversEveryQueue(caller) || caller.queuePatterns.some((pattern) => patternMatches(pattern, queueName));

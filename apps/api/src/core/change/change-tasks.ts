@@ -38,6 +38,7 @@ import {
   insertFailures,
   keepAwaited,
 } from './write-endings.js';
+import { insertEvents } from './write-events.js';
 import { writeThreads } from './write-threads.js';
 
 /**
@@ -70,7 +71,7 @@ const applyChanges = async (
     : planWithAdvances(transaction, locked, batches, advances));
   const work: Work = { transaction, locked, changes, batches, threadPlans };
   countChanges(work);
-  await insertDeaths(work);
+  insertEvents(work, holds, await insertDeaths(work));
   await insertCompletions(work);
   await keepAwaited(work);
   const cancelled = changes.filter(isCancellation).map((one) => ({ id: one.id, token: settledTokenOf(one) }));

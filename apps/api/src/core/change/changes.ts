@@ -1,6 +1,7 @@
 /** The types and helpers that the steps of `changeTasks` share. */
 import { deadRetentionMsOf } from '@spool/contracts';
 import { type DeadRoute, decideDeadRoute } from '@spool/thread-engine';
+import { systemCause } from '../../shared/caller.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { HoldRecord } from '../../store/threads/thread-holds.js';
 import type { Failure, LockedTask, LockedTasks, Outcome } from './locked-tasks.js';
@@ -57,10 +58,14 @@ export const changeOf = (locked: LockedTasks, outcome: Outcome): Change => {
   return { task, queue: queueOf(locked, task), ...unlessSuperseded(task, outcome) };
 };
 
+/** The cancellation of a task for a newer one (D2). */
+export const cancellationOf = (id: string) =>
+  ({ kind: 'deleted', id, isCancelled: true, event: { kind: 'superseded', ...systemCause } }) as const;
+
 /** Turns the failure, release or expiry of a superseded task into its cancellation (D2). Other outcomes stay as they are. */
 export const unlessSuperseded = ({ supersededBy, lease }: LockedTask, outcome: Outcome): Outcome => {
   if (supersededBy === null || outcome.kind === 'completed' || outcome.kind === 'deleted') return outcome;
-  const cancellation = { kind: 'deleted', id: outcome.id, isCancelled: true } as const;
+  const cancellation = cancellationOf(outcome.id);
   // Without a lease, the task is reserved or waits at the front. It can die of its expiry, which would hold its thread.
   if (lease === null) return outcome.kind === 'dead' ? cancellation : outcome;
   return outcome.kind === 'returned' ? cancellation : { ...cancellation, failure: outcome.failure };

@@ -11,6 +11,7 @@ import {
 } from '../../store/tasks/finished-tasks.js';
 import { deleteTags } from '../../store/tasks/task-tags.js';
 import { locateTasks } from '../../store/tasks/tasks.js';
+import { insertDeletions, memberIdsOf, type TaskEvent } from '../../store/threads/task-events.js';
 import { loadLockedTasks, type LockedTasks } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks } from './change-tasks.js';
@@ -54,22 +55,28 @@ export const lockDeletable = async (
 
 /**
  * Deletes the locked tasks with these ids (R8). A live task leaves its thread, and the next member is promoted. The
- * deleted task's lease ends, so further calls from its worker are refused.
+ * deleted task's lease ends, so further calls from its worker are refused. Without an `event`, the histories of the
+ * threads do not learn of the deletion.
  */
 export const deleteLocked = async (
   transaction: TaskTransaction,
   { locked, dead, finished }: DeletableTasks,
   ids: readonly string[],
+  event: TaskEvent | null,
 ): Promise<Promotions> => {
   const { sql, counters } = transaction;
   const promotions = await changeTasks(
     transaction,
     locked,
-    ids.filter((id) => locked.tasks.has(id)).map((id) => ({ kind: 'deleted', id })),
+    ids.filter((id) => locked.tasks.has(id)).map((id) => ({ kind: 'deleted', id, event })),
   );
   const deadIds = ids.filter((id) => dead.has(id));
   const finishedIds = ids.filter((id) => finished.has(id));
   const ended = ids.flatMap((id) => dead.get(id) ?? finished.get(id) ?? []);
+  if (event !== null) {
+    insertDeletions(sql, 'dead_tasks', memberIdsOf(ended.filter(({ id }) => dead.has(id))), event);
+    insertDeletions(sql, 'finished_tasks', memberIdsOf(ended.filter(({ id }) => finished.has(id))), event);
+  }
   await noteDeleted(transaction, ended);
   await deleteDead(sql, deadIds);
   await deleteFinished(sql, finishedIds);
@@ -90,13 +97,15 @@ export const deleteLocked = async (
   return promotions;
 };
 
-/** Deletes locked dead tasks with their histories. */
+/** Deletes locked dead tasks with their failed attempts. */
 export const deleteDeadTasks = async (
   transaction: TaskTransaction,
   dead: readonly DeadTaskRecord[],
+  event: TaskEvent,
 ): Promise<void> => {
   const { sql } = transaction;
   const ids = idsOf(dead);
+  insertDeletions(sql, 'dead_tasks', memberIdsOf(dead), event);
   await noteDeleted(transaction, dead);
   await deleteDead(sql, ids);
   deleteFailedAttempts(sql, ids);

@@ -13,6 +13,7 @@ import { lockQueueShared, type QueueRecord, readQueues, readQueuesNow } from '..
 import { type LiveTask, locateTasks, lockTasks, type TaskLocation } from '../../store/tasks/tasks.js';
 import { lockThreads, type ThreadMember, type ThreadRecord } from '../../store/threads/threads.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
+import type { TaskEvent } from '../../store/threads/task-events.js';
 import type { EarlyChoice } from './early-choice.js';
 
 /** The error of a failed attempt, cleaned and truncated. */
@@ -46,7 +47,13 @@ export type Outcome =
       /** How many attempts in a row have lapsed, after this attempt (R33). */
       readonly lapses: number;
     }
-  | { readonly kind: 'dead'; readonly id: string; readonly failure: FatalFailure }
+  | {
+      readonly kind: 'dead';
+      readonly id: string;
+      readonly failure: FatalFailure;
+      /** For the thread's history, if the task dies of something else than its worker's failure or a lapse (R34). */
+      readonly event?: TaskEvent;
+    }
   | {
       readonly kind: 'returned';
       readonly id: string;
@@ -60,6 +67,8 @@ export type Outcome =
   | {
       readonly kind: 'deleted';
       readonly id: string;
+      /** How the task leaves, for its thread's history. Null for an erasure and an undone restart (R34). */
+      readonly event: TaskEvent | null;
       /** The task is kept as CANCELLED, with its history (R26). */
       readonly isCancelled?: true;
       /** The failed attempt that cancels a superseded task (D2). */

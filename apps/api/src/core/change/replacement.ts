@@ -17,7 +17,7 @@ import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks } from './change-tasks.js';
 import { digestOf, isSameWork, requireSameWork } from './dedup-conflicts.js';
 import { type LockedTask, type LockedTasks, lockLocated, type Outcome } from './locked-tasks.js';
-import { cancellationOf } from './superseded-outcomes.js';
+import { cancellationOf } from './changes.js';
 import { type Place, vacatePlaces } from './vacated-places.js';
 
 /** A task from an enqueue request, with the id of the row that it created or replaced. */
@@ -44,6 +44,8 @@ export interface Superseded extends Omit<SupersededTask, 'newerId'> {
   readonly queueId: number;
   /** Whether this enqueue cancels the older task. */
   readonly isCancelled: boolean;
+  /** Whether the older task has a thread. */
+  readonly isMember: boolean;
   /** The place in the thread that the cancelled task leaves to `task`. */
   readonly place?: Place | undefined;
 }
@@ -119,6 +121,7 @@ export const replaceOlder = async (
     const { id, queueId, table } = older;
     const live = locked.tasks.get(id);
     const passesPlace = takesPlace(first, locked.nowMs);
+    const isMember = older.threadKey !== null;
     const decision = decideSuperseding({
       state: stateOf(locked, live),
       mayHaveRun: live === undefined || live.attempt > 0 || live.isPossiblyRun,
@@ -130,9 +133,17 @@ export const replaceOlder = async (
     if (decision === 'replace' && live !== undefined)
       replaced.push(replacedBy(candidate, live, queue, locked.nowMs));
     else if (decision === 'cancel')
-      superseded.push({ id, task, queueId, passesPlace, table: 'finished_tasks', isCancelled: true });
+      superseded.push({
+        id,
+        task,
+        queueId,
+        passesPlace,
+        isMember,
+        table: 'finished_tasks',
+        isCancelled: true,
+      });
     else if (decision === 'mark')
-      superseded.push({ id, task, queueId, passesPlace, table, isCancelled: false });
+      superseded.push({ id, task, queueId, passesPlace, isMember, table, isCancelled: false });
   }
   const leaving = superseded.filter(({ isCancelled, passesPlace }) => isCancelled && passesPlace);
   const places = vacatePlaces(

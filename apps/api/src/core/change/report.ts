@@ -21,7 +21,7 @@ import { admissionOf, followUpsOf, lockFollowUpTargets } from './follow-up-targe
 import { enqueueFollowUps } from './follow-ups.js';
 import { type Admission, type NamedMember, orderReports, type ReportedLease } from './report-order.js';
 import { endedLeaseOf, type SettleItem, settleLocked, type SettleResult } from './settle.js';
-import { cancellationOf } from './superseded-outcomes.js';
+import { cancellationOf } from './changes.js';
 import { refusalOf, withTokenStates } from './token-states.js';
 
 /** What workers report: the tasks that they settle and, with lookahead, the tasks that they are now running (A3). */

@@ -1,6 +1,7 @@
 import type { FirstRun, Member } from '@spool/thread-engine';
 import { TransactionConflict } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import type { Cause } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
 import {
   type DeadTaskRecord,
@@ -25,6 +26,8 @@ import { lockQueuesShared, type QueueRecord } from '../../store/queues/queues.js
 import { markRestarted } from '../../store/tasks/superseded-tasks.js';
 import { idempotencyKeyOf } from '../../store/tasks/task-attributes.js';
 import { knownIds } from '../../store/tasks/task-inserts.js';
+import { insertHoldEvents } from '../../store/threads/hold-events.js';
+import { deleteTaskEvents, insertRestarts, memberIdsOf } from '../../store/threads/task-events.js';
 import type { HoldRecord } from '../../store/threads/thread-holds.js';
 import { loadLockedTasks, type LockedTask, type LockedTasks } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
@@ -76,6 +79,7 @@ export interface RestartOptions {
   readonly requestedAtMs: number | null;
   /** Replaces the payload, as JSON text; null keeps it. */
   readonly payload: string | null;
+  readonly cause: Cause;
 }
 
 export interface RestartedTask {
@@ -121,10 +125,32 @@ export const restartDead = async (
     firstToken: dead[index]?.firstToken ?? null,
     scheduledAtMs,
   }));
+  recordRestarts(sql, placement, ids, options.cause);
   await insertRestarted(sql, restarted, placement.schedule.nowMs);
   await deleteDead(sql, idsOf(dead));
   for (const { queueId } of dead) counters.add(queueId, 'dead', -1);
   return restarted;
+};
+
+/** Adds the restarts, and the ends of the holds of their deaths, to the histories of their threads (R34). */
+const recordRestarts = (
+  sql: Sql,
+  { tasks, threads, schedule }: Placement<Arrival & { readonly dead: Member }>,
+  newIds: readonly string[],
+  cause: Cause,
+): void => {
+  const members = tasks.flatMap(({ arrival: { dead, thread, queue } }, index) =>
+    thread === null ? [] : { id: dead.id, newId: newIds[index] ?? '', key: thread.key, queueId: queue.id },
+  );
+  insertRestarts(sql, members, cause, schedule.nowMs);
+  const ends = members
+    .filter(({ id, key }) => threads.get(key)?.deadTaskId === id)
+    .map(({ id, key, queueId }) => ({ key, queueId, deadTaskId: id, untilMs: null }));
+  insertHoldEvents(
+    sql,
+    ends.map((hold) => ({ kind: 'released', hold, ...cause })),
+    schedule.nowMs,
+  );
 };
 
 /**
@@ -238,6 +264,8 @@ export const undoRestarts = async (
     returning.map(({ taskId }) => taskId),
   );
   storeUndone(sql, returning);
+  const members = returning.map(({ taskId, threadId }) => ({ id: taskId, threadId }));
+  deleteTaskEvents(sql, memberIdsOf(members), 'restarted');
   for (const task of returning.flatMap(({ newId }) => locked.tasks.get(newId) ?? [])) {
     counters.add(task.queueId, 'dead', 1);
     // Deleting the new task below adds 1 to the join's `removed` count. The -1 here offsets that.
@@ -249,7 +277,7 @@ export const undoRestarts = async (
   await changeTasks(
     transaction,
     locked,
-    returning.map(({ newId }) => ({ kind: 'deleted', id: newId })),
+    returning.map(({ newId }) => ({ kind: 'deleted', id: newId, event: null })),
     { newHolds },
   );
   return returning.length;

@@ -10,6 +10,7 @@ import {
 } from '../../store/tasks/finished-tasks.js';
 import { keepJoinsOpen } from '../../store/joins/joins.js';
 import { lockQueuesShared } from '../../store/queues/queues.js';
+import { deleteTaskEvents, memberIdsOf } from '../../store/threads/task-events.js';
 import { lockOrCreateThreads } from '../../store/threads/threads.js';
 import { loadLockedTasks, type LockedTasks } from './locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
@@ -71,6 +72,7 @@ export const restoreCancelled = async (
       throw new TransactionConflict('A task to be restored changed meanwhile.');
   }
   deleteAwaitedOutcomes(sql, ids);
+  deleteTaskEvents(sql, memberIdsOf(tasks));
   await deleteFinished(sql, ids);
   return { restoredIds: new Set(ids), supersededIds };
 };

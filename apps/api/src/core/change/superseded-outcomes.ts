@@ -2,7 +2,7 @@
 import { idsOf } from '../../shared/collections.js';
 import { findSuperseded } from '../../store/tasks/superseded-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
-import { type Change, changeOf, type ChangeOptions, isCancellation } from './changes.js';
+import { cancellationOf, type Change, changeOf, type ChangeOptions, isCancellation } from './changes.js';
 import { loadLockedTasks, type LockedTasks, type Outcome } from './locked-tasks.js';
 import { vacatePlaces } from './vacated-places.js';
 
@@ -11,8 +11,6 @@ export interface LockedChanges {
   readonly locked: LockedTasks;
   readonly changes: readonly Change[];
 }
-
-export const cancellationOf = (id: string): Outcome => ({ kind: 'deleted', id, isCancelled: true });
 
 /** Locks further members of the locked threads. What was read ahead of those threads no longer holds. */
 const withMembers = async (

@@ -1,6 +1,6 @@
 import type { ItemRefusal, TakeBackBatch, TakeBackResult } from '@spool/contracts';
 import { decideRelease, decideTakeBack } from '@spool/thread-engine';
-import { type AuditContext, coversQueue } from '../../shared/caller.js';
+import { type AuditContext, causeOf, coversQueue } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAuditOfTasks } from '../../store/access/audit-log.js';
@@ -110,7 +110,9 @@ export const takeBack = async (
     const leaseStartedAtMs = taken.has(id) ? null : (task.lease?.startedAtMs ?? null);
     const decision = decideTakeBack({ leaseStartedAtMs, meantStartedAtMs: leaseStartedAt, countsAttempt });
     if (decision === 'task_not_in_progress' || decision === 'lease_lost') return refuse(id, decision);
-    const one = { task, outcome: unlessSuperseded(task, outcomeOf(locked, task, decision)) };
+    const outcome = unlessSuperseded(task, outcomeOf(locked, task, decision));
+    const event = { kind: 'died', ...causeOf(audit, reason ?? 'Its last attempt was taken back.') } as const;
+    const one = { task, outcome: outcome.kind === 'dead' ? { ...outcome, event } : outcome };
     taken.set(id, one);
     return one;
   });

@@ -1,6 +1,8 @@
+import type { Cause } from '../../shared/caller.js';
 import { lockLeases } from '../../store/leases/leases.js';
 import { readClock } from '../../store/sql/clock.js';
 import { lockTasks } from '../../store/tasks/tasks.js';
+import { type HoldEvent, insertHoldEvents } from '../../store/threads/hold-events.js';
 import { deleteHolds, type HoldRecord, readHolds, storeHolds } from '../../store/threads/thread-holds.js';
 import { lockOrCreateThreads, lockThreads, type ThreadIdentity } from '../../store/threads/threads.js';
 import { type LockedTasks, withLeases } from './locked-tasks.js';
@@ -19,11 +21,13 @@ export interface HoldChange {
   readonly key: string;
   readonly before: HoldRecord | null;
   readonly after: HoldRecord | null;
+  readonly atMs: number;
 }
 
 /**
  * Holds or releases threads, including empty threads (R22). A held thread's head waits, and a released thread's head
- * becomes eligible. `threads` must have no duplicates. Returns one change per thread, in order.
+ * becomes eligible. `threads` must have no duplicates. Returns one change per thread, in order. With a `cause`, the
+ * changes go into the histories of the threads (R34).
  *
  * If a thread is held because a task died, releasing it continues without the dead task. To run that task first, use
  * `restartDead` instead.
@@ -32,6 +36,7 @@ export const changeHolds = async <Thread extends ThreadIdentity>(
   transaction: TaskTransaction,
   threads: readonly Thread[],
   decide: HoldDecision<Thread>,
+  cause: Cause | null,
 ): Promise<HoldChange[]> => {
   if (threads.length === 0) return [];
   const { sql } = transaction;
@@ -39,7 +44,7 @@ export const changeHolds = async <Thread extends ThreadIdentity>(
   const holds = await readHolds(sql, [...locked.threads.keys()]);
   const changes = threads.map((thread): HoldChange => {
     const before = holds.get(thread.key) ?? null;
-    return { key: thread.key, before, after: decide(before, thread, locked.nowMs) };
+    return { key: thread.key, before, after: decide(before, thread, locked.nowMs), atMs: locked.nowMs };
   });
   const changed = changes.filter(({ before, after }) => before !== after);
   storeHolds(
@@ -50,6 +55,13 @@ export const changeHolds = async <Thread extends ThreadIdentity>(
     sql,
     changed.filter(({ after }) => after === null).map(({ key }) => key),
   );
+  const events = changed.flatMap(({ before, after }): HoldEvent | [] => {
+    const hold = after ?? before;
+    return hold === null || cause === null
+      ? []
+      : { kind: after === null ? 'released' : 'held', hold, ...cause };
+  });
+  insertHoldEvents(sql, events, locked.nowMs);
   await electHeads(transaction, locked, new Set(changes.flatMap(({ after }) => after?.key ?? [])));
   return changes;
 };

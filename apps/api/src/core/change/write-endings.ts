@@ -37,15 +37,15 @@ import { insertCopies, type TaskCopy } from './task-copies.js';
 
 /**
  * Applies each queue's dead-letter policy (R6): a dead task is stored in the DLQ, forwarded to another queue, or
- * discarded.
+ * discarded. Returns a map from the id of each forwarded task to that of its copy.
  */
-export const insertDeaths = async (work: Work): Promise<void> => {
+export const insertDeaths = async (work: Work): Promise<Map<string, string>> => {
   const { transaction, locked, changes } = work;
   const byRoute = Map.groupBy(
     changes.filter((change) => change.kind === 'dead'),
     (death) => routeOf(locked, death),
   );
-  await forwardDead(work, byRoute.get('forward') ?? []);
+  const copyIds = await forwardDead(work, byRoute.get('forward') ?? []);
   const retained = byRoute.get('retain') ?? [];
   await insertDead(
     transaction.sql,
@@ -58,13 +58,14 @@ export const insertDeaths = async (work: Work): Promise<void> => {
       token: settledTokenOf(death),
     })),
   );
+  return copyIds;
 };
 
 /**
  * Enqueues a copy of each dead task into the queue named by `deadLetter.queue`. The original is kept as FORWARDED (R6,
  * R13).
  */
-const forwardDead = async (work: Work, deaths: readonly ChangeTo<'dead'>[]): Promise<void> => {
+const forwardDead = async (work: Work, deaths: readonly ChangeTo<'dead'>[]): Promise<Map<string, string>> => {
   const { transaction, locked } = work;
   const copies = deaths.map((death) => forwardedCopyOf(work, death));
   for (const { queueId, type, attributes } of copies) {
@@ -84,6 +85,7 @@ const forwardDead = async (work: Work, deaths: readonly ChangeTo<'dead'>[]): Pro
       errorMessage: death.failure.message,
     })),
   );
+  return new Map(deaths.map(({ id }, index) => [id, newIds[index] ?? '']));
 };
 
 const forwardedCopyOf = (

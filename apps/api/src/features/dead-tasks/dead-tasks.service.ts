@@ -20,7 +20,13 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { once } from '../../http/idempotency.js';
 import { type PayloadComparison, Redaction } from '../../http/redaction.js';
 import { toDeadTaskResponse } from '../../http/task-presenter.js';
-import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
+import {
+  type AuditContext,
+  type Caller,
+  causeOf,
+  coversQueue,
+  requireSharedThreads,
+} from '../../shared/caller.js';
 import { Cursors, idValue, timeValue } from '../../shared/cursor.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAuditOfTasks } from '../../store/access/audit-log.js';
@@ -114,6 +120,7 @@ export class DeadTasksService {
         : await restartDead(transaction, visible, queues, {
             requestedAtMs: request.scheduledAt ?? null,
             payload: edit?.payload ?? null,
+            cause: causeOf(audit, request.reason),
           });
     const newIds = new Map(inserted?.map(({ id, newId }) => [id, newId]));
     recordAuditOfTasks(sql, audit, {
@@ -209,7 +216,7 @@ const deleteIn = async (
     audit.caller,
   );
   const visible = dead.filter(({ queueId }) => queues.has(queueId));
-  await deleteDeadTasks(transaction, visible);
+  await deleteDeadTasks(transaction, visible, { kind: 'deleted', ...causeOf(audit, reason) });
   const remaining = new Set(visible.map(({ id }) => id));
   recordAuditOfTasks(sql, audit, {
     ids: [...remaining],

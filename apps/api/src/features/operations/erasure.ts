@@ -16,6 +16,10 @@ import {
 } from '../../store/operations/erased-tasks.js';
 import { leaseKeyOf, lockLeases } from '../../store/leases/leases.js';
 import { clearTextsOfTasks, findPendingTasks } from '../../store/operations/operation-tasks.js';
+import type { OperationRecord } from '../../store/operations/operations.js';
+import { listQueues, type QueueRecord } from '../../store/queues/queues.js';
+import { eraseDeathHolds, erasePlacedHolds } from '../../store/threads/hold-events.js';
+import { deleteTaskEvents } from '../../store/threads/task-events.js';
 import { lockTasks } from '../../store/tasks/tasks.js';
 import { type HoldRecord, readHolds } from '../../store/threads/thread-holds.js';
 import {
@@ -107,8 +111,11 @@ const endHolds = async (
     ...identities.keys(),
     ...live.map(({ id, threadKey }) => leaseKeyOf(id, threadKey)),
   ]);
-  await changeHolds(transaction, [...identities.values()], (present) =>
-    ids.has(present?.deadTaskId ?? '') ? null : present,
+  await changeHolds(
+    transaction,
+    [...identities.values()],
+    (present) => (ids.has(present?.deadTaskId ?? '') ? null : present),
+    null,
   );
 };
 
@@ -118,6 +125,28 @@ const queueAndLinksOf = ({ id, queue, linkedIds }: LinkedTask): string => [id, q
 const hasChanged = async (sql: Sql, { tasks }: Chains): Promise<boolean> => {
   const before = new Set(tasks.map(queueAndLinksOf));
   return (await readLinkedTasks(sql, idsOf(tasks))).some((task) => !before.has(queueAndLinksOf(task)));
+};
+
+/**
+ * Removes tasks from the histories of their threads, with the holds of their deaths (R34). Unless the erasure names its
+ * tasks by id, the other holds of those threads go too, within the queue and the times of its filter.
+ */
+const eraseEvents = async (
+  sql: Sql,
+  { filter, parameters: { queuePatterns = [] } }: OperationRecord,
+  ids: readonly string[],
+  threadKeys: readonly string[],
+): Promise<void> => {
+  deleteTaskEvents(sql, ids);
+  if (threadKeys.length === 0 || ids.length === 0) return;
+  eraseDeathHolds(sql, threadKeys, ids);
+  if (filter.ids !== undefined) return;
+  const patterns = filter.queue === undefined ? queuePatterns : [filter.queue];
+  const isCovered = ({ name }: QueueRecord) => patterns.some((pattern) => patternMatches(pattern, name));
+  const queueIds = patterns.includes('*')
+    ? null
+    : (await listQueues(sql)).filter(isCovered).map(({ id }) => id);
+  erasePlacedHolds(sql, threadKeys, { queueIds, from: filter.from, to: filter.to });
 };
 
 /** Deletes tasks in whatever state they have reached. A task that is already gone counts as erased. */
@@ -136,7 +165,8 @@ export const erase: Action = {
     const deletable = await lockDeletable(transaction, idsOf(tasks));
     if ((await hasChanged(sql, chains)) || (await readCausedHolds()).length > 0)
       throw new TransactionConflict('A task to be erased changed meanwhile.');
-    await deleteLocked(transaction, deletable, [...ids]);
+    await deleteLocked(transaction, deletable, [...ids], null);
+    await eraseEvents(sql, operation, [...ids], threadKeys);
     deleteAwaitedOutcomes(sql, [...ids]);
     await clearTextsOfTasks(sql, [...ids]);
     return {

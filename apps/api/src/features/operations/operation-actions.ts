@@ -10,6 +10,7 @@ import { changeHolds, type HoldDecision } from '../../core/change/thread-holds.j
 import { loadLockedTasks, type LockedTask, type LockedTasks } from '../../core/change/locked-tasks.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import type { Cause } from '../../shared/caller.js';
 import { indexBy } from '../../shared/collections.js';
 import { type DeadTaskRecord, lockDead } from '../../store/dead-tasks/dead-tasks.js';
 import { readFinished } from '../../store/tasks/finished-tasks.js';
@@ -59,6 +60,12 @@ export interface Action {
   undo?(step: Step, processed: readonly CoveredTask[]): Promise<number>;
 }
 
+/** Who causes the changes of a step, for the histories of threads. */
+const causeOfStep = ({ operation: { id, undo, createdBy, reason, parameters } }: Step): Cause =>
+  undo === 'running'
+    ? { by: parameters.undoneBy ?? createdBy, reason: `Operation ${id} was undone.` }
+    : { by: createdBy, reason };
+
 export const outcomeOf = (
   { operationId, place }: CoveredTask,
   outcome: OperationOutcome,
@@ -97,6 +104,7 @@ const findOutdated = async (
     transaction,
     [...indexBy(threads, ({ key }) => key).values()],
     (present) => present,
+    null,
   );
   const holdingIds = new Set(holds.map(({ before }) => before?.deadTaskId));
   return new Set(superseded.filter(({ taskId }) => !holdingIds.has(taskId)));
@@ -120,6 +128,7 @@ const restart: Action = {
     const restarts = await restartDead(transaction, restarting, queues, {
       requestedAtMs: operation.lastRestartAtMs,
       payload: null,
+      cause: causeOfStep(step),
     });
     const restarted = restarting.map(({ covered }, index) => ({
       ...outcomeOf(covered, 'restarted'),
@@ -137,10 +146,11 @@ const restart: Action = {
 };
 
 const deletion: Action = {
-  async apply({ transaction }, pending) {
+  async apply(step, pending) {
+    const { transaction } = step;
     const dead = await lockDead(transaction.sql, taskIdsOf(pending));
     const gone = await goneOutcomes(transaction.sql, pending, dead);
-    await deleteDeadTasks(transaction, [...dead.values()]);
+    await deleteDeadTasks(transaction, [...dead.values()], { kind: 'deleted', ...causeOfStep(step) });
     const deleted = pending.filter(({ taskId }) => dead.has(taskId));
     return { outcomes: [...gone, ...deleted.map((covered) => outcomeOf(covered, 'deleted'))] };
   },
@@ -192,12 +202,14 @@ const lockEnqueued = async (transaction: TaskTransaction, all: readonly CoveredT
 const coveredOf = (enqueued: readonly Enqueued[]): CoveredTask[] => enqueued.map(({ covered }) => covered);
 
 const purge: Action = {
-  async apply({ transaction }, pending) {
+  async apply(step, pending) {
+    const { transaction } = step;
+    const event = { kind: 'purged', ...causeOfStep(step) } as const;
     const { locked, enqueued, failures } = await lockEnqueued(transaction, pending);
     await changeTasks(
       transaction,
       locked,
-      enqueued.map(({ task }) => ({ kind: 'deleted', id: task.id })),
+      enqueued.map(({ task }) => ({ kind: 'deleted', id: task.id, event })),
     );
     return { outcomes: [...failures, ...enqueued.map(({ covered }) => outcomeOf(covered, 'deleted'))] };
   },
@@ -209,12 +221,14 @@ type Transition = (
   all: readonly CoveredTask[],
 ) => Promise<{ readonly changed: CoveredTask[]; readonly failures: SubjectOutcome[] }>;
 
-const toCancelled: Transition = async ({ transaction }, all) => {
+const toCancelled: Transition = async (step, all) => {
+  const { transaction } = step;
+  const event = { kind: 'cancelled', ...causeOfStep(step) } as const;
   const { locked, enqueued, failures } = await lockEnqueued(transaction, all);
   await changeTasks(
     transaction,
     locked,
-    enqueued.map(({ task }) => ({ kind: 'deleted', id: task.id, isCancelled: true })),
+    enqueued.map(({ task }) => ({ kind: 'deleted', id: task.id, isCancelled: true, event })),
   );
   return { changed: coveredOf(enqueued), failures };
 };
@@ -415,10 +429,11 @@ interface Decided {
   readonly covered: CoveredTask;
   readonly before: HoldRecord | null;
   readonly after: HoldRecord | null;
+  readonly atMs?: number;
 }
 
 const decideHolds = async (
-  { transaction }: Step,
+  step: Step,
   all: readonly CoveredTask[],
   decide: HoldDecision<CoveredTask>,
 ): Promise<Decided[]> => {
@@ -426,8 +441,11 @@ const decideHolds = async (
   // has already ended the hold (R32).
   const remaining = all.filter(({ threadId }) => threadId !== null);
   const threads = remaining.map((covered) => ({ ...threadOf(covered), covered }));
-  const changes = await changeHolds(transaction, threads, (present, { covered }, nowMs) =>
-    decide(present, covered, nowMs),
+  const changes = await changeHolds(
+    step.transaction,
+    threads,
+    (present, { covered }, nowMs) => decide(present, covered, nowMs),
+    causeOfStep(step),
   );
   const changeOf = new Map(remaining.map((covered, index) => [covered, changes[index]]));
   return all.map((covered) => ({ covered, before: null, after: null, ...changeOf.get(covered) }));
@@ -534,6 +552,7 @@ const drop: Action = {
     await deleteDeadTasks(
       step.transaction,
       changedOf(decided).flatMap(({ taskId }) => dead.get(taskId) ?? []),
+      { kind: 'dropped', atMs: decided.find(({ atMs }) => atMs !== undefined)?.atMs, ...causeOfStep(step) },
     );
     return { outcomes: outcomesOf(decided, 'deleted') };
   },

@@ -25,6 +25,7 @@ import {
 } from '../../store/queues/queues.js';
 import { threadKeysOf } from '../../store/threads/thread-scopes.js';
 import { readClock } from '../../store/sql/clock.js';
+import { findGoneTasks } from '../../store/operations/erased-tasks.js';
 import { findLinkedIds } from './erasure.js';
 
 export interface SearchedRequest extends OperationRequest {
@@ -66,7 +67,7 @@ export const resolveFilter = async (
 ): Promise<OperationSelection> => {
   const { action, searchedIds } = request;
   const { queue, queues, threadId, texts: _texts, ...filters } = await flattenSearch(sql, request.filter);
-  return await narrowByTag(sql, {
+  const selection = {
     ...filters,
     ids: searchedIds ?? filters.ids,
     action,
@@ -74,7 +75,12 @@ export const resolveFilter = async (
     queueIds: await selectedQueueIds(sql, caller, { queue, queues }),
     coveredQueueIds: await visibleQueueIds(sql, caller, undefined),
     threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
-  });
+  };
+  const narrowed = await narrowByTag(sql, selection);
+  if (action !== 'erase' || narrowed.ids === undefined || selection.ids !== undefined) return narrowed;
+  // An erasure also selects the tasks of which only events are left, and no index of tags or joins has those.
+  const gone = await findGoneTasks(sql, selection, limits.batchItems + 1);
+  return gone.length > limits.batchItems ? selection : { ...narrowed, ids: [...narrowed.ids, ...gone] };
 };
 
 /**

@@ -36,6 +36,7 @@ import { SpoolError } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { groupsWithRootCauses } from '../../store/dead-tasks/death-errors.js';
 import { auditedQueuesOf, recordAudit } from '../../store/access/audit-log.js';
+import { erasePlacedHolds } from '../../store/threads/hold-events.js';
 import { eraseFinalTasks, listAsErased } from '../../store/operations/final-tasks.js';
 import {
   addCoveredQueues,
@@ -293,6 +294,7 @@ const toParametersResponse = ({
   until,
   queuePatterns: _queuePatterns,
   canaryRestartIds: _canaryRestartIds,
+  undoneBy: _undoneBy,
   undoneAtMs: _undoneAtMs,
   ...others
 }: StoredParameters & Pick<Operation, 'first' | 'sideEffects' | 'pendingIn' | 'superseded'>) => ({
@@ -387,6 +389,9 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
   await rivals?.exclude(record);
   await markOperationChanged(sql, id);
   if (action === 'erase') await noteErasure(sql, selection.queueIds);
+  // A thread can have had holds but no task, and then no step of the erasure would come to it.
+  if (action === 'erase' && covered === 0 && filter.ids === undefined)
+    erasePlacedHolds(sql, selection.threadKeys ?? [], selection);
   await recordCreation(sql, audit, record);
   return await toVisibleResponse(sql, record, caller);
 };
@@ -571,6 +576,8 @@ const commandIn = async (
   const decided = { ...before, ...decision };
   const isUnchanged = !hasChangedGroups && (await changesNothing(sql, before, decided));
   const after = isUnchanged ? before : await storeCommand(sql, command, before, decided);
+  if (command === 'undo' && !isUnchanged && before.undo !== 'running')
+    storeParameters(sql, id, { ...before.parameters, undoneBy: audit.caller.name });
   const { queue, listed } = await queuesOfOperation(sql, before);
   recordAudit(sql, audit, {
     target: { type: 'operation', id },

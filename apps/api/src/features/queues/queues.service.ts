@@ -23,7 +23,13 @@ import { Database, UnknownOutcome } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { checkPrecondition, type Precondition } from '../../http/responses.js';
 import { validate } from '../../http/serves.js';
-import { type AuditContext, type Caller, coversQueue, requirePermission } from '../../shared/caller.js';
+import {
+  type AuditContext,
+  type Caller,
+  coversQueue,
+  requirePermission,
+  systemCause,
+} from '../../shared/caller.js';
 import { Cursors, queueNameValue } from '../../shared/cursor.js';
 import { Keyring } from '../../shared/keyring.js';
 import { queueNotFound } from '../../shared/spool-error.js';
@@ -52,6 +58,8 @@ import {
   storePaused,
 } from '../../store/queues/queues.js';
 import { removeRecentAttempts } from '../../store/monitoring/recent-attempts.js';
+import { readClock } from '../../store/sql/clock.js';
+import { insertHoldEvents } from '../../store/threads/hold-events.js';
 import { deleteHoldsOfScope } from '../../store/threads/thread-holds.js';
 import { findTypesWithoutWorker } from '../../store/monitoring/overrides/unhandled-types.js';
 import { checkPushUrl, maskedPush, separateSecrets } from './push-settings.js';
@@ -391,8 +399,15 @@ const replaceConfiguration = async (
   configuration: QueueConfiguration,
 ): Promise<void> => {
   await checkThreadScope(sql, current, configuration);
-  if (current.configuration.threadScope !== configuration.threadScope)
-    await deleteHoldsOfScope(sql, current.id);
+  if (current.configuration.threadScope !== configuration.threadScope) {
+    const holds = await deleteHoldsOfScope(sql, current.id);
+    const cause = { ...systemCause, reason: 'The queue has changed its threadScope.' };
+    insertHoldEvents(
+      sql,
+      holds.map((hold) => ({ kind: 'released', hold, ...cause })),
+      await readClock(sql),
+    );
+  }
   await storeConfiguration(sql, current, configuration);
   if (hasBreaker(current) !== (configuration.breaker !== null)) removeBreaker(sql, current.id);
 };

@@ -1,9 +1,8 @@
-import { randomBytes } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import { CounterShards } from '../../core/transaction/counter-shards.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
-import { renewBlock, takeFreeBlock } from '../../store/queues/shard-blocks.js';
+import { newHolder, renewBlock, takeFreeBlock } from '../../store/queues/shard-blocks.js';
 
 /** A shard reservation is renewed after a third of its lifetime. */
 const renewAfterMs = 20_000;
@@ -16,7 +15,7 @@ const renewAfterMs = 20_000;
 export class ReserveShards implements Job {
   readonly name = 'reserve-shards';
   readonly intervalMs = 1_000;
-  private readonly holder = randomBytes(16);
+  private readonly holder = newHolder();
   private usesSeen = 0;
   private reservedAtMs: number | null = null;
 

@@ -57,6 +57,7 @@ import { deleteTags, type TaggedTask } from '../../store/tasks/task-tags.js';
 import { fromOldWorkerAttempts, pruneWorkerAttempts } from '../../store/leases/worker-attempts.js';
 import { fromUnseenWorkers, pruneWorkers } from '../../store/leases/workers.js';
 import { type RowSet, withAnyRow } from '../../store/sql/row-sets.js';
+import { startRetention } from '../../store/threads/task-events.js';
 import { type Deadline, isKept, KeptTasks } from './kept-tasks.js';
 
 const tasksPerTransaction = 500;
@@ -198,6 +199,7 @@ export class PruneFinished implements Job {
           sql,
           ids.map((id) => ({ id, queueId })),
         );
+      if (state !== 'COMPLETED') startRetention(sql, ids, expired.beforeMs);
       deleteFailedAttempts(sql, ids);
       deleteTags(sql, tasks);
       if (state === 'DEAD') counters.add(queueId, 'dead', -deleted);

@@ -20,12 +20,17 @@ import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { Redaction } from '../../http/redaction.js';
 import { toTaskSummaryResponse } from '../../http/task-presenter.js';
-import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
+import { type Caller, coversEveryQueue } from '../../shared/caller.js';
 import { Cursors, idValue } from '../../shared/cursor.js';
 import { hasEndedTask } from '../../store/search/finished-by-thread.js';
 import { listOverrides } from '../../store/queues/overrides.js';
 import { readPayloadMatches } from '../../store/search/payload-matches.js';
-import { listQueues, type QueueRecord, threadScopeOf, visibleQueueIds } from '../../store/queues/queues.js';
+import {
+  listOwnQueues,
+  type QueueRecord,
+  threadScopeOf,
+  visibleQueueIds,
+} from '../../store/queues/queues.js';
 import { readThreadParts, threadKeysOf } from '../../store/threads/thread-scopes.js';
 import { readClock } from '../../store/sql/clock.js';
 import { searchTasks } from '../../store/search/task-search.js';
@@ -33,9 +38,6 @@ import { readRootCauses } from '../../store/tasks/root-causes.js';
 import { findTagsWithValue } from '../../store/tasks/task-tags.js';
 import { readTask, type TaskRecord } from '../../store/tasks/task-views.js';
 import { readThreadIdsAround, searchThreads, type ThreadView } from '../../store/threads/thread-views.js';
-
-const listOwnQueues = async (sql: Sql, caller: Caller): Promise<QueueRecord[]> =>
-  (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name));
 
 /** Finds tasks, threads and queues by the texts that operators type. */
 @Injectable()

@@ -24,6 +24,7 @@ import type { InsertedIds } from '../../store/tasks/task-inserts.js';
 import { readWholeTasks } from '../../store/tasks/whole-tasks.js';
 import { type DedupWindow, openDedupWindows } from '../../store/tasks/dedup-keys.js';
 import { markSuperseded } from '../../store/tasks/superseded-tasks.js';
+import { nameNewerTasks } from '../../store/threads/task-events.js';
 import type { AcceptedTask } from '../../core/change/dedup-conflicts.js';
 import { hasDedupKey, isReplacing, windowsOf } from '../../core/change/deduplication.js';
 import {
@@ -176,11 +177,13 @@ const recordIds = async (
     ...fresh.map((task, index) => ({ id: at(ids, index), task, queue, ...at(placed, index).row })),
   ]);
   openDedupWindows(sql, [...windowsOf(stored), ...parts.flatMap((part) => outboxWindowsOf(part, nowMs))]);
-  markSuperseded(
+  const older = parts.flatMap(({ superseded, fresh, ids }) =>
+    superseded.map((one) => ({ ...one, newerId: at(ids, fresh.indexOf(one.task)) })),
+  );
+  markSuperseded(sql, older);
+  nameNewerTasks(
     sql,
-    parts.flatMap(({ superseded, fresh, ids }) =>
-      superseded.map((older) => ({ ...older, newerId: at(ids, fresh.indexOf(older.task)) })),
-    ),
+    older.filter(({ isCancelled, isMember }) => isCancelled && isMember),
   );
   markAwaited(sql, idsOf(stored.filter(({ task }) => task.awaited === true)));
   const replacing = parts

@@ -15,6 +15,7 @@ import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { workOffInTurns } from '../../scheduler/turns.js';
 import { idsOf } from '../../shared/collections.js';
+import { systemCause } from '../../shared/caller.js';
 import { fingerprintOf } from '../../shared/error-fingerprint.js';
 import { deleteChecks, findDueChecks, fromDueChecks, storeChecks } from '../../store/tasks/expiry-checks.js';
 import { hasReserved } from '../../store/leases/leases.js';
@@ -119,12 +120,14 @@ const decide = (locked: LockedTasks, task: LockedTask): Outcome | { id: string; 
   const state = { isRunning: task.lease !== null, isListed, isEligible: task.eligibleAtMs !== null };
   const decision = decideExpiry(state, queue.configuration);
   if (decision === 'wait') return { id, atMs: locked.nowMs + (isListed ? listedAgainMs : othersAgainMs) };
-  if (decision === 'cancel') return { kind: 'deleted', id, isCancelled: true };
   const message = `The task expired before its ${attempt === 0 && !task.isPossiblyRun ? 'first' : 'next'} attempt could start.`;
+  const event = { ...systemCause, kind: 'expired', reason: message } as const;
+  if (decision === 'cancel') return { kind: 'deleted', id, isCancelled: true, event };
   const failure = { type: 'EXPIRED', message, stack: null, lapsed: false };
   return {
     kind: 'dead',
     id,
+    event,
     failure: { ...failure, group: fingerprintOf({ queue: queue.name, ...failure }) },
   };
 };

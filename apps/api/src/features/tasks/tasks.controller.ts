@@ -69,6 +69,6 @@ export class TasksController {
 
   @Serves(routes.deleteTasks)
   async deleteMany({ body, audit }: Call<typeof routes.deleteTasks>) {
-    return { results: await this.tasks.deleteMany(body.ids, audit) };
+    return { results: await this.tasks.deleteMany(body, audit) };
   }
 }

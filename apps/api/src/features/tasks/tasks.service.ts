@@ -40,6 +40,7 @@ import {
 import {
   type AuditContext,
   type Caller,
+  causeOf,
   coversQueue,
   mayRead,
   requireSharedThreads,
@@ -169,17 +170,22 @@ export class TasksService {
   async deleteOne(id: string, audit: AuditContext): Promise<void> {
     await this.transactions.run(
       { kind: 'delete' },
-      once(audit, async (transaction) => onlyResult(await deleteIn(transaction, [id], audit))),
+      once(audit, async (transaction) => onlyResult(await deleteIn(transaction, { ids: [id] }, audit))),
     );
   }
 
   /** Deletes tasks in any state (R8). Returns a result for each id. */
-  deleteMany(ids: readonly string[], audit: AuditContext): Promise<(DeleteResult | ItemRefusal)[]> {
+  deleteMany(request: DeleteRequest, audit: AuditContext): Promise<(DeleteResult | ItemRefusal)[]> {
     return this.transactions.run(
       { kind: 'delete' },
-      once(audit, (transaction) => deleteIn(transaction, ids, audit)),
+      once(audit, (transaction) => deleteIn(transaction, request, audit)),
     );
   }
+}
+
+interface DeleteRequest {
+  readonly ids: readonly string[];
+  readonly reason?: string | undefined;
 }
 
 const findTask = async (sql: Sql, id: string, caller: Caller): Promise<TaskRecord> => {
@@ -337,14 +343,18 @@ const withoutTexts = ({ task, texts }: WholeTask): WholeTask => ({
 
 const deleteIn = async (
   transaction: TaskTransaction,
-  ids: readonly string[],
+  { ids, reason }: DeleteRequest,
   audit: AuditContext,
 ): Promise<(DeleteResult | ItemRefusal)[]> => {
   const { sql } = transaction;
   const deletable = await lockDeletable(transaction, ids);
   const queueOfTask = await visibleQueuesOf(sql, deletable, ids, audit.caller);
-  const promotions = await deleteLocked(transaction, deletable, [...queueOfTask.keys()]);
+  const promotions = await deleteLocked(transaction, deletable, [...queueOfTask.keys()], {
+    kind: 'deleted',
+    ...causeOf(audit, reason),
+  });
   recordAuditOfTasks(sql, audit, {
+    reason: reason ?? null,
     ids: [...queueOfTask.keys()],
     queues: queueOfTask.values(),
     before: { states: countStates(deletable, queueOfTask.keys()) },

@@ -130,8 +130,8 @@ const findAll = async (sql: Sql, { prefix, queueIds, after, rows }: Selection): 
 const idOf = (task: ThreadStrip['front'] | ThreadStrip['waiting'][number]): string | null =>
   task === null || 'hidden' in task ? null : task.id;
 
-const isEmpty = ({ ended, front, hold }: ThreadStrip): boolean =>
-  ended.length === 0 && front === null && hold === null;
+const isEmpty = ({ ended, gaps, front, hold }: ThreadStrip): boolean =>
+  ended.length + gaps.length === 0 && front === null && hold === null;
 
 /** Hides a thread's current state, unless the thread has a live task or a hold in one of the caller's queues. */
 const withinReach = async (
@@ -162,6 +162,7 @@ const readOutside = async (
   { threadKey, taskId, caller }: { threadKey: string; taskId: string; caller: Caller },
 ): Promise<OneStrip['outside']> => {
   if ([...strip.ended, strip.front, ...strip.waiting].some((task) => idOf(task) === taskId)) return undefined;
+  if (strip.gaps.some((gap) => gap.taskId === taskId)) return undefined;
   const task = await readTask(sql, taskId);
   if (task?.threadKey !== threadKey || !coversQueue(caller, task.queue)) return undefined;
   const shown = toStripTask({ ...task, startedAtMs: task.completion?.startedAtMs ?? null }, task.queue);

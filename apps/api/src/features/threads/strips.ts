@@ -3,7 +3,7 @@
  * that holds the thread), and its first waiting tasks. The number of statements does not depend on the number of
  * threads.
  */
-import type { Cause, StripTask, ThreadStrip } from '@spool/contracts';
+import { type Cause, pastOfStrip, type StripGap, type StripTask, type ThreadStrip } from '@spool/contracts';
 import { noWorkersAfterMs, type Stuck, stuckOf } from '@spool/thread-engine';
 import { readFirstLimits, toTermsResponse } from '../../core/limit-causes.js';
 import type { ThreadFacts } from '../../core/problem-facts-source.js';
@@ -11,14 +11,14 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { toHoldResponse, toTaskSummaryResponse } from '../../http/task-presenter.js';
 import type { ListedCause } from '../../shared/attempt-summary.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
-import { indexBy } from '../../shared/collections.js';
+import { idsOf, indexBy } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
 import {
   type KeyRestriction,
   readRestrictionsOfTasks,
 } from '../../store/monitoring/overrides/overridden-tasks.js';
 import { readRootCauses } from '../../store/tasks/root-causes.js';
-import { listQueues, type QueueRecord } from '../../store/queues/queues.js';
+import { listQueues, type QueueRecord, visibleQueueIds } from '../../store/queues/queues.js';
 import {
   type Period,
   readFirstMembers,
@@ -26,11 +26,13 @@ import {
   type StripRecord,
 } from '../../store/threads/strip-tasks.js';
 import { readTasksInAnyState, type TaskRecord } from '../../store/tasks/task-views.js';
+import { type DepartureRecord, readLastDepartures } from '../../store/threads/thread-events.js';
 import { readThreadFronts, type ThreadFront } from '../../store/threads/thread-fronts.js';
 import { type HoldRecord, readHolds } from '../../store/threads/thread-holds.js';
 import type { ThreadIdentity } from '../../store/threads/threads.js';
 import { readPresentTypes } from '../../store/leases/workers.js';
 import { longTaskIdsOf } from './active-threads.js';
+import { readEventPresenter } from './event-presenter.js';
 
 export interface StripRead {
   readonly caller: Caller;
@@ -121,10 +123,39 @@ const readObstacles = async (
   return new Map(ready.map((task) => [task.id, reasonOf(task)]));
 };
 
+/** Returns a map from thread key to the departures from that thread. Those of deleted queues are left out. */
+const readGaps = async (
+  sql: Sql,
+  departures: readonly DepartureRecord[],
+  queues: ReadonlyMap<number, QueueRecord>,
+  caller: Caller,
+): Promise<Map<string, StripGap[]>> => {
+  const visible = departures.flatMap((one) => {
+    const queue = queues.get(one.queueId)?.name;
+    return queue === undefined ? [] : { ...one, queue };
+  });
+  const present = await readEventPresenter(sql, visible, queues, caller);
+  return new Map(
+    Array.from(
+      Map.groupBy(visible, ({ threadKey }) => threadKey),
+      ([key, own]) => [
+        key,
+        own.map((one) => ({
+          ...present(one),
+          taskId: one.taskId,
+          queue: one.queue,
+          afterwards: one.afterwards,
+        })),
+      ],
+    ),
+  );
+};
+
 interface Found {
   readonly queues: ReadonlyMap<number, QueueRecord>;
   readonly members: ReadonlyMap<string, StripRecord[]>;
   readonly ended: ReadonlyMap<string, StripRecord[]>;
+  readonly gaps: ReadonlyMap<string, StripGap[]>;
   readonly obstacles: ReadonlyMap<string, Obstacle>;
   readonly restrictions: ReadonlyMap<string, KeyRestriction>;
   readonly limits: ReadonlyMap<string, Cause | undefined>;
@@ -153,6 +184,10 @@ const toStrip = (parts: Parts, found: Found, { caller, tasks: most }: StripRead)
   };
   const isBeside = ({ id }: StripRecord): boolean => id !== front?.id;
   const ended = (found.ended.get(thread.key) ?? []).filter(isBeside).flatMap((task) => shown(task) ?? []);
+  const shownIds = new Set([front?.id, ...idsOf(ended)]);
+  const gaps = (found.gaps.get(thread.key) ?? []).filter(({ taskId }) => !shownIds.has(taskId));
+  const past = pastOfStrip({ ended, gaps });
+  const latest = past.slice(-most);
   const waiting = (found.members.get(thread.key) ?? []).filter(isBeside).slice(0, most);
   const behind = (state?.size ?? 0) - Number(front !== undefined && front.state !== 'DEAD');
   const queueIds = coversEveryQueue(caller)
@@ -164,8 +199,9 @@ const toStrip = (parts: Parts, found: Found, { caller, tasks: most }: StripRead)
   return {
     threadId: thread.threadId,
     queue: found.queues.get(thread.scopeQueueId)?.name ?? null,
-    ended: ended.slice(-most),
-    hasMoreEnded: ended.length > most,
+    ended: latest.filter((one) => 'state' in one),
+    gaps: latest.filter((one) => 'kind' in one),
+    hasMoreEnded: past.length > most,
     front: isShown ? toTaskSummaryResponse(front) : front === undefined ? null : { hidden: true },
     ...found.causes.get(front?.id ?? ''),
     waiting: waiting.map((task) => shown(task) ?? { hidden: true }),
@@ -194,11 +230,14 @@ export const readStrips = async (
   const keys = threads.map(({ key }) => key);
   // Read one extra waiting task and one extra ended task, because either list may include the task at the thread's
   // front, which is shown separately. A second extra ended task tells whether there are more (`hasMoreEnded`).
-  const [all, queues, members, ended] = await Promise.all([
+  const [all, queues, members, ended, departures] = await Promise.all([
     readParts(sql, threads, read),
     listQueues(sql),
     readFirstMembers(sql, keys, read.tasks + 1),
     readLastEnded(sql, keys, read.period, read.tasks + 2),
+    visibleQueueIds(sql, read.caller, undefined).then((queueIds) =>
+      readLastDepartures(sql, keys, { fromMs: read.period.fromMs, queueIds }, read.tasks + 2),
+    ),
   ]);
   const frontsOf = (some: readonly Parts[]): TaskRecord[] =>
     some.flatMap(({ front }) => (front !== undefined && coversQueue(read.caller, front.queue) ? front : []));
@@ -207,16 +246,19 @@ export const readStrips = async (
       ? (front?.phase === 'ready' || front?.phase === 'paused') && front.scheduledAtMs <= read.nowMs
       : stuck.kind === 'ready';
   const due = frontsOf(all.filter(isDue));
-  const [obstacles, restrictions, limits, causes] = await Promise.all([
+  const queuesById = indexBy(queues, ({ id }) => id);
+  const [obstacles, restrictions, limits, causes, gaps] = await Promise.all([
     readObstacles(sql, due, read),
     readRestrictionsOfTasks(sql, queues, due),
     readFirstLimits(sql, queues, due),
     readRootCauses(sql, frontsOf(all)),
+    readGaps(sql, departures, queuesById, read.caller),
   ]);
   const found = {
-    queues: indexBy(queues, ({ id }) => id),
+    queues: queuesById,
     members,
     ended,
+    gaps,
     obstacles,
     restrictions,
     limits,

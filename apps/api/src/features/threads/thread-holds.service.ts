@@ -23,8 +23,11 @@ import { workOffInTurns } from '../../scheduler/turns.js';
 import {
   type AuditContext,
   type Caller,
+  type Cause,
+  causeOf,
   requireSharedThreads,
   systemAuditContext,
+  systemCause,
 } from '../../shared/caller.js';
 import { Cursors, hexValue, numberValue, timeValue } from '../../shared/cursor.js';
 import { SpoolError, threadNotFound, validationFailed } from '../../shared/spool-error.js';
@@ -168,7 +171,7 @@ export class ThreadHoldsService {
       { kind: 'hold' },
       once(audit, async (transaction) => {
         const thread = await findThread(transaction.sql, request, audit.caller);
-        const retried = await resolveDeath(transaction, thread, request);
+        const retried = await resolveDeath(transaction, thread, request, causeOf(audit, request.reason));
         const change = { key: thread.key, before: thread.hold, after: null };
         await recordChanges(transaction.sql, audit, [{ thread, change }], {
           reason: request.reason ?? null,
@@ -199,7 +202,7 @@ export class ThreadHoldsService {
       { kind: 'hold' },
       once(audit, async (transaction) => {
         const thread = await findThread(transaction.sql, request, audit.caller);
-        const change = await changeHold(transaction, thread, decide);
+        const change = await changeHold(transaction, thread, decide, causeOf(audit, request.reason));
         await recordChanges(transaction.sql, audit, [{ thread, change }], { reason: request.reason ?? null });
         const goneIds = await readGoneDeadTasks(transaction.sql, [change.after]);
         const hold = change.after && toHoldResponse(change.after, null, goneIds);
@@ -246,8 +249,9 @@ const changeHold = async (
   transaction: TaskTransaction,
   thread: NamedThread,
   decide: HoldDecision<NamedThread>,
+  cause: Cause,
 ): Promise<HoldChange> => {
-  const [change] = await changeHolds(transaction, [thread], decide);
+  const [change] = await changeHolds(transaction, [thread], decide, cause);
   const { queueId, deadTaskId } = change?.before ?? {};
   if (change === undefined || queueId !== thread.hold?.queueId || deadTaskId !== thread.hold?.deadTaskId)
     throw new TransactionConflict('The hold of the thread changed meanwhile.');
@@ -267,6 +271,7 @@ const resolveDeath = async (
   transaction: TaskTransaction,
   thread: NamedThread,
   { action, deadTaskId: meantId }: ResolveRequest,
+  cause: Cause,
 ): Promise<Pick<HoldResult, 'newId'>> => {
   const id = thread.hold?.deadTaskId ?? null;
   if (id === null)
@@ -281,8 +286,9 @@ const resolveDeath = async (
   // `threadScope` has changed: the restarted task then joins a different thread, so the hold must be ended here.
   const returns =
     action === 'retry' && [...queues.values()].every((queue) => threadScopeOf(queue) === thread.scopeQueueId);
-  await changeHold(transaction, thread, (present) => (returns ? present : null));
-  if (action === 'drop') await deleteDeadTasks(transaction, [...dead.values()]);
+  const { atMs } = await changeHold(transaction, thread, (present) => (returns ? present : null), cause);
+  if (action === 'drop')
+    await deleteDeadTasks(transaction, [...dead.values()], { kind: 'dropped', atMs, ...cause });
   if (action !== 'retry') return {};
   if (dead.size === 0)
     throw new SpoolError(
@@ -292,20 +298,23 @@ const resolveDeath = async (
   const [restarted] = await restartDead(transaction, [...dead.values()], queues, {
     requestedAtMs: null,
     payload: null,
+    cause,
   });
   return { newId: restarted?.newId };
 };
 
 const expire = async (transaction: TaskTransaction, seen: readonly ThreadIdentity[]): Promise<void> => {
-  const changes = await changeHolds(transaction, seen, (present, _thread, nowMs) =>
-    present !== null && hasExpired(present, nowMs) ? null : present,
+  const reason = 'The hold expired.';
+  const changes = await changeHolds(
+    transaction,
+    seen,
+    (present, _thread, nowMs) => (present !== null && hasExpired(present, nowMs) ? null : present),
+    { ...systemCause, reason },
   );
   const ended = changes.flatMap((change) =>
     change.before !== null && change.after === null ? [{ thread: change.before, change }] : [],
   );
-  await recordChanges(transaction.sql, systemAuditContext('thread.release'), ended, {
-    reason: 'The hold expired.',
-  });
+  await recordChanges(transaction.sql, systemAuditContext('thread.release'), ended, { reason });
 };
 
 /**
@@ -322,7 +331,10 @@ const toAuditState = (hold: HoldRecord) =>
 const recordChanges = async (
   sql: Sql,
   audit: AuditContext,
-  changed: readonly { readonly thread: NamedThread | HoldRecord; readonly change: HoldChange }[],
+  changed: readonly {
+    readonly thread: NamedThread | HoldRecord;
+    readonly change: Omit<HoldChange, 'atMs'>;
+  }[],
   details: Pick<AuditedAction, 'reason' | 'after'>,
 ): Promise<void> => {
   const queueIds = changed.map(({ thread }) => thread.queueId);

@@ -3,12 +3,14 @@ import { routes } from '@spool/contracts';
 import { type Call, Serves } from '../../http/serves.js';
 import { StripsService } from './strips.service.js';
 import { ThreadHoldsService } from './thread-holds.service.js';
+import { ThreadHistoryService } from './thread-history.service.js';
 import { ThreadsService } from './threads.service.js';
 
 @Controller()
 export class ThreadsController {
   constructor(
     private readonly threads: ThreadsService,
+    private readonly history: ThreadHistoryService,
     private readonly holds: ThreadHoldsService,
     private readonly strips: StripsService,
   ) {}
@@ -45,12 +47,12 @@ export class ThreadsController {
 
   @Serves(routes.listThreadHistory)
   listHistory({ params, query, caller, reads }: Call<typeof routes.listThreadHistory>) {
-    return this.threads.listHistory({ ...query, ...params }, caller, reads);
+    return this.history.list({ ...query, ...params }, caller, reads);
   }
 
   @Serves(routes.listThreadHistoryByQuery)
   listHistoryByQuery({ query, caller, reads }: Call<typeof routes.listThreadHistoryByQuery>) {
-    return this.threads.listHistory(query, caller, reads);
+    return this.history.list(query, caller, reads);
   }
 
   @Serves(routes.listThreadHolds)

@@ -7,6 +7,7 @@ import { ForecastsController } from './forecasts.controller.js';
 import { ForecastsService } from './forecasts.service.js';
 import { ReconcileThreads } from './reconcile-threads.job.js';
 import { StripsService } from './strips.service.js';
+import { ThreadHistoryService } from './thread-history.service.js';
 import { ThreadHoldsService } from './thread-holds.service.js';
 import { ThreadsController } from './threads.controller.js';
 import { ThreadsService } from './threads.service.js';
@@ -28,6 +29,7 @@ export const threadsJobs = [ExpireHolds, ReconcileThreads];
     ActiveThreads,
     ForecastsService,
     StripsService,
+    ThreadHistoryService,
     ThreadHoldsService,
     ThreadsService,
     ...threadsJobs,

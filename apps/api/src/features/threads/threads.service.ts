@@ -1,17 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import {
-  type HistoryByThreadQuery,
-  limits,
   type MemberByThreadQuery,
   type Page,
   type Thread,
-  type ThreadHistory,
   type ThreadMember,
   type ThreadQuery,
-  type ThreadRun,
   type ThreadSummary,
 } from '@spool/contracts';
-import { decideFailure, earliestArrival, type Overtake, overtakeOf, type Turn } from '@spool/thread-engine';
+import { decideFailure } from '@spool/thread-engine';
 import { ScanPacer } from '../../core/scan-pacer.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -19,14 +15,13 @@ import { unlessKeyPaused } from '../../core/limit-causes.js';
 import { toHoldResponse, toNextStepResponse, toTaskSummaryResponse } from '../../http/task-presenter.js';
 import type { ListedCause } from '../../shared/attempt-summary.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
-import { Cursors, hexValue, idValue, numberValue, timeValue } from '../../shared/cursor.js';
-import { listedCauseOf } from '../../shared/listed-cause.js';
+import { Cursors, hexValue, idValue, timeValue } from '../../shared/cursor.js';
 import { threadNotFound } from '../../shared/spool-error.js';
-import { isoTime, isoTimeOrNull } from '../../shared/time.js';
+import { isoTime } from '../../shared/time.js';
 import { readRootCauses } from '../../store/tasks/root-causes.js';
 import { readGoneDeadTasks } from '../../store/threads/death-holds.js';
 import {
-  listQueues,
+  listOwnQueues,
   type QueueRecord,
   readQueues,
   threadScopeNamed,
@@ -35,14 +30,6 @@ import {
 import { readClock } from '../../store/sql/clock.js';
 import { selectThreadMembers, type TaskRecord } from '../../store/tasks/task-views.js';
 import { readOwnBackoff } from '../../store/tasks/tasks.js';
-import {
-  latestRun,
-  readTasksOfRuns,
-  readRunning,
-  type RunPosition,
-  selectThreadRuns,
-  type ThreadRunRecord,
-} from '../../store/threads/thread-runs.js';
 import { readThreadParts } from '../../store/threads/thread-scopes.js';
 import {
   countDeadOfThread,
@@ -53,7 +40,7 @@ import {
 } from '../../store/threads/thread-views.js';
 import { threadKeyOf } from '../../store/threads/threads.js';
 
-/** Reads threads, their members and their history. */
+/** Reads threads and their members. */
 @Injectable()
 export class ThreadsService {
   constructor(
@@ -95,9 +82,7 @@ export class ThreadsService {
       const queueIds = await visibleQueueIds(sql, caller, undefined);
       const thread = await readThread(sql, key);
       if (thread === null || !(await hasMemberIn(sql, key, queueIds))) throw threadNotFound(threadId);
-      const parts = await readThreadParts(sql, { scope, threadId }, [
-        ...(await queuesOfCaller(sql, caller)).values(),
-      ]);
+      const parts = await readThreadParts(sql, { scope, threadId }, await listOwnQueues(sql, caller));
       const dead = await Promise.all(
         parts.map((part) => countDeadOfThread(sql, part.threadKey, part.queueIds)),
       );
@@ -136,48 +121,6 @@ export class ThreadsService {
         (member) => toMemberResponse(member, caller, causes.get(member.id)),
         ({ scheduledAtMs, id }) => (id === pinned?.id ? [0, '0'] : [scheduledAtMs, id]),
       );
-    });
-  }
-
-  /**
-   * A page of a thread's runs in the caller's queues, newest first. A run is listed for as long as its task is
-   * retained, even after the thread has ended. Throws `queue_not_found`.
-   */
-  listHistory(query: HistoryByThreadQuery, caller: Caller, reads: Reads): Promise<ThreadHistory> {
-    const page = this.cursors.page('thread-history', query, [
-      timeValue,
-      idValue,
-      numberValue,
-      idValue,
-      numberValue,
-      idValue,
-    ]);
-    return reads.readSnapshot(async (sql) => {
-      const threadScope = await threadScopeNamed(sql, caller, query.queue);
-      const threadKey = threadKeyOf(threadScope, query.threadId);
-      const queues = await queuesOfCaller(sql, caller);
-      const parts = await readThreadParts(sql, { scope: threadScope, threadId: query.threadId }, [
-        ...queues.values(),
-      ]);
-      const queueIds = [...queues.keys()];
-      const running = page.after === null ? await readRunning(sql, threadKey, queueIds) : null;
-      const [endedAtMs, taskId, attempt] = page.after ?? positionOf(latestRun);
-      const before = { endedAtMs, taskId, attempt };
-      const searched = { parts, before, fromMs: query.from ?? 0, rows: page.rows };
-      const ended = await selectThreadRuns(sql, searched);
-      const later =
-        page.after === null ? await readEarliestWaiting(sql, threadKey, queueIds) : turnOf(page.after);
-      const runs = await markOvertakes(sql, running === null ? ended : [running, ...ended], later);
-      const { items, nextCursor } = page.of(
-        runs,
-        (run) => toRunResponse(run, queues),
-        (run) => [...positionOf(run), ...valuesOfTurn(run.earliest)],
-      );
-      return {
-        items,
-        nextCursor,
-        lookedBackTo: nextCursor === null ? null : (items.at(-1)?.endedAt ?? null),
-      };
     });
   }
 }
@@ -246,98 +189,3 @@ const forecastFailure = async (
   const retry = { outcome: 'retrying', attempt: attempt + 1, at: isoTime(decision.scheduledAtMs) } as const;
   return { ifItFails: retryOrder === 'block' ? { ...retry, blocksThread: true } : retry };
 };
-
-const queuesOfCaller = async (sql: Sql, caller: Caller): Promise<ReadonlyMap<number, QueueRecord>> => {
-  const queues = (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name));
-  return new Map(queues.map((queue) => [queue.id, queue]));
-};
-
-/**
- * Returns the cursor position that follows a run in a thread's history. A run in progress has no end time, so it gets
- * the position just before the newest ended run.
- */
-const positionOf = (run: RunPosition | ThreadRunRecord): [number, string, number] => {
-  const { endedAtMs, taskId, attempt } = run;
-  return endedAtMs === null ? positionOf(latestRun) : [endedAtMs, taskId, attempt];
-};
-
-const noTask = '0';
-
-/**
- * Encodes a task's attempt for the history cursor. The cursor carries the earliest-enqueued task of the pages so far,
- * so that the next page can tell which of its runs overtook that task. Otherwise the result would depend on the page
- * size.
- */
-const valuesOfTurn = (turn: Turn | null): [string, number, string] => [
-  turn?.taskId ?? noTask,
-  turn?.attempt ?? 0,
-  turn?.restartedFrom ?? noTask,
-];
-
-const turnOf = ([, , , taskId, attempt, origin]: readonly [
-  number,
-  string,
-  number,
-  string,
-  number,
-  string,
-]): Turn | null =>
-  taskId === noTask ? null : { taskId, attempt, restartedFrom: origin === noTask ? null : origin };
-
-/** Among the first waiting tasks of a thread, finds the task that arrived first, and returns its next attempt. */
-const readEarliestWaiting = async (
-  sql: Sql,
-  threadKey: string,
-  queueIds: readonly number[],
-): Promise<Turn | null> => {
-  const members = await selectThreadMembers(sql, {
-    threadKey,
-    afterMs: 0,
-    afterId: noTask,
-    rows: limits.lookAheadTasks,
-  });
-  return members
-    .filter(({ lease, queueId }) => lease === null && queueIds.includes(queueId))
-    .map(({ id, attempt, restartedFrom }) => ({ taskId: id, attempt: attempt + 1, restartedFrom }))
-    .reduce<Turn | null>(earliestArrival, null);
-};
-
-interface MarkedRun extends ThreadRunRecord {
-  readonly type: string | null;
-  readonly overtook: Overtake | null;
-  /** Among this run and all later runs, the run whose task arrived first. */
-  readonly earliest: Turn;
-}
-
-/** Marks each run that overtook a task which had arrived earlier. The runs are ordered newest first. */
-const markOvertakes = async (
-  sql: Sql,
-  runs: readonly ThreadRunRecord[],
-  later: Turn | null,
-): Promise<MarkedRun[]> => {
-  const tasks = await readTasksOfRuns(
-    sql,
-    runs.map(({ taskId }) => taskId),
-  );
-  let earliest = later;
-  return runs.map((run) => {
-    const { type = null, restartedFrom = null } = tasks.get(run.taskId) ?? {};
-    const turn = { ...run, restartedFrom };
-    const overtook = overtakeOf(turn, earliest);
-    earliest = earliestArrival(earliest, turn);
-    return { ...run, type, overtook, earliest };
-  });
-};
-
-const toRunResponse = (run: MarkedRun, queues: ReadonlyMap<number, QueueRecord>): ThreadRun => ({
-  taskId: run.taskId,
-  queue: queues.get(run.queueId)?.name ?? '',
-  ...(run.type === null ? {} : { type: run.type }),
-  attempt: run.attempt,
-  workerId: run.workerId,
-  startedAt: isoTime(run.startedAtMs),
-  endedAt: isoTimeOrNull(run.endedAtMs),
-  outcome: run.outcome,
-  ...(run.error === null ? {} : { error: run.error, ...listedCauseOf({ ...run.error, stack: run.stack }) }),
-  ...(run.overtook === null ? {} : { overtook: run.overtook }),
-});

@@ -1,4 +1,4 @@
-/** Finds the live, dead and finished tasks that an erasure selects (R32). */
+/** Finds the tasks that an erasure selects: live, dead and finished ones, and those of which only events are left (R32). */
 import { batchesWithin, type DeadLetterRecord } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -12,7 +12,8 @@ import { idValues } from '../sql/key-lists.js';
 import { type Condition, type Prepared, valuesOf, whereOf } from '../sql/statements.js';
 import { sharedConditions, type TaskSelection } from '../search/task-conditions.js';
 import { leaseKeyOfTask } from '../leases/leases.js';
-import type { TaskTable } from '../tasks/task-views.js';
+import { type TaskTable, taskTables } from '../tasks/task-views.js';
+import { eventKinds, eventSteps } from '../threads/task-events.js';
 
 /** Selects tasks in any state, using the same filters as the task list. */
 export interface ErasureSelection extends Omit<TaskSelection, 'belowId' | 'rows'> {
@@ -34,7 +35,7 @@ export interface ErasureSelection extends Omit<TaskSelection, 'belowId' | 'rows'
  * An erasure deletes tasks in this order. A waiting task is deleted before whatever blocks it, so it cannot start
  * during the erasure.
  */
-const stage = { enqueued: 0, pinned: 1, running: 2, dead: 3, finished: 4 } as const;
+const stage = { enqueued: 0, pinned: 1, running: 2, dead: 3, finished: 4, gone: 5 } as const;
 
 const isRunning = `(SELECT l.task_id FROM leases l FORCE INDEX (PRIMARY) WHERE l.slot = ${leaseKeyOfTask('t')}) = t.id`;
 
@@ -60,9 +61,30 @@ const sources = [
     byQueue: 'finished_tasks_by_queue',
     byThread: null,
   },
+  {
+    table: 'task_events',
+    stageOfTask: stage.gone,
+    successor: `COALESCE(IF(t.kind = ${eventKinds.forwarded}, t.successor_id, NULL), (
+      SELECT r.successor_id FROM task_events r FORCE INDEX (PRIMARY) WHERE r.id = t.id AND r.step = ${eventSteps.restarted}))`,
+    byQueue: 'task_events_by_age',
+    byThread: 'task_events_by_thread',
+  },
 ] as const;
 type Source = (typeof sources)[number];
-const [, , finishedSource] = sources;
+const [, , finishedSource, goneSource] = sources;
+
+/** A column of the task tables that an event lacks. */
+const ofTask = ({ table }: Source, column: string, otherwise = 'NULL'): string =>
+  table === 'task_events' ? otherwise : `t.${column}`;
+
+const isIn = (table: TaskTable): string =>
+  `(SELECT 1 FROM ${table} o FORCE INDEX (PRIMARY) WHERE o.id = t.id) IS NOT NULL`;
+
+/** The first event of a task stands for the task once no task table has it. */
+const standsForTask = ({ table }: Source): Condition[] =>
+  table === 'task_events'
+    ? [[`t.step = ${eventSteps.left} AND NOT (${taskTables.map(isIn).join(' OR ')})`]]
+    : [];
 
 const joinQueue = 'STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = t.queue_id';
 const fromIndex = ({ table }: Source, index = 'PRIMARY'): Prepared => [
@@ -93,30 +115,36 @@ const isInTime = ({ from, to }: ErasureSelection): Condition[] => {
   ];
 };
 
-const conditionsOf = (selection: ErasureSelection): Condition[] => [
-  ...sharedConditions({ ...selection, from: undefined, to: undefined }),
-  ...isInTime(selection),
-];
+const conditionsOf = (source: Source, selection: ErasureSelection): Condition[] => {
+  const { tag } = selection;
+  const hasOwnTags = source.table === 'task_events' && tag !== undefined;
+  return [
+    ...sharedConditions({ ...selection, from: undefined, to: undefined, tag: hasOwnTags ? undefined : tag }),
+    ...(hasOwnTags ? [['JSON_CONTAINS(t.tags, ?)', JSON.stringify(tag)] as const] : []),
+    ...isInTime(selection),
+    ...standsForTask(source),
+  ];
+};
 
 /** Chooses the most selective index for a table. Returns the FROM clause, followed by the conditions on `t`. */
 const searchOf = (source: Source, selection: ErasureSelection): readonly [from: Prepared, ...Condition[]] => {
   const { table, byQueue, byThread } = source;
   const { ids, tag, threadKeys, queueIds, idRanges } = selection;
-  const conditions = conditionsOf(selection);
+  const conditions = conditionsOf(source, selection);
   if (ids !== undefined) return [fromIndex(source), hasId(ids), ...conditions];
   if (threadKeys !== null) {
     if (byThread !== null) return [fromIndex(source, byThread), ...conditions];
     const [finished, keys] = finishedOfThreads(threadKeys);
-    return [[`${finished} ${joinQueue}`, keys], ...conditionsOf({ ...selection, threadKeys: null })];
+    return [[`${finished} ${joinQueue}`, keys], ...conditionsOf(source, { ...selection, threadKeys: null })];
   }
-  if (tag !== undefined)
+  if (tag !== undefined && table !== 'task_events')
     return [
       [
         `task_tags g FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${table} t FORCE INDEX (PRIMARY) ON t.id = g.task_id ${joinQueue}`,
         [],
       ],
       ['g.tag = ?', Buffer.from(tag, 'utf8')],
-      ...conditionsOf({ ...selection, tag: undefined }),
+      ...conditionsOf(source, { ...selection, tag: undefined }),
     ];
   const isByQueue = queueIds !== null && (table === 'finished_tasks' || !isNarrow(idRanges));
   return [fromIndex(source, isByQueue ? byQueue : 'PRIMARY'), ...isInRanges('t.id', idRanges), ...conditions];
@@ -156,7 +184,7 @@ const selectsOf = (
   // ids, which amounts to the whole table.
   return [
     selectFrom(columns, ...search, ['t.id + 0 NOT IN (?)', idValues(linkedIds)], ...further),
-    selectFrom(columns, fromIndex(source), hasId(linkedIds), ...further),
+    selectFrom(columns, fromIndex(source), hasId(linkedIds), ...standsForTask(source), ...further),
   ];
 };
 
@@ -167,7 +195,8 @@ const selectsOf = (
 export const selectErased = ({ rowsPerTable, ...selection }: ErasureSelection): Prepared =>
   unionOf(
     sources.flatMap((source) => {
-      const columns = `t.id, t.queue_id, t.thread_key, t.thread_id, t.scheduled_at, t.enqueued_at AS since,
+      const columns = `t.id, t.queue_id, t.thread_key, ${ofTask(source, 'thread_id')} AS thread_id,
+        ${ofTask(source, 'scheduled_at', 't.at')} AS scheduled_at, t.enqueued_at AS since,
         NULL AS error_group, t.join_id, ${source.stageOfTask} AS stage`;
       return selectsOf(source, selection, columns).map(([select, values]): Prepared =>
         rowsPerTable === undefined ? [select, values] : [`(${select} LIMIT ?)`, [...values, rowsPerTable]],
@@ -179,6 +208,18 @@ export const selectErased = ({ rowsPerTable, ...selection }: ErasureSelection): 
 export const selectErasedIds = (selection: ErasureSelection): Prepared[] =>
   sources.flatMap((source) => selectsOf(source, selection, 't.id'));
 
+/** Finds up to `limit` matching tasks of which only events are left. */
+export const findGoneTasks = async (
+  sql: Sql,
+  selection: ErasureSelection,
+  limit: number,
+): Promise<string[]> => {
+  if (selection.queueIds?.length === 0) return [];
+  const columns = '/* scan: events have no index by tag */ t.id';
+  const [select, parameters] = selectFrom(columns, ...searchOf(goneSource, selection));
+  return idsOf(await sql.rows<{ id: string }>(`${select} LIMIT ?`, [...parameters, limit]));
+};
+
 /** Finds up to `limit` matching tasks that are linked to another task by a restart or by forwarding. */
 export const findTasksWithLinks = async (
   sql: Sql,
@@ -189,7 +230,7 @@ export const findTasksWithLinks = async (
   const [select, parameters] = unionOf(
     sources.map((source) =>
       selectFrom('/* scan: everything that the filter selects */ t.id', ...searchOf(source, selection), [
-        `(t.restarted_from IS NOT NULL OR t.dead_letter IS NOT NULL OR ${source.successor} IS NOT NULL)`,
+        `(t.restarted_from IS NOT NULL OR ${ofTask(source, 'dead_letter')} IS NOT NULL OR ${source.successor} IS NOT NULL)`,
       ]),
     ),
   );
@@ -199,7 +240,7 @@ export const findTasksWithLinks = async (
 /** A task in any state. */
 export interface LinkedTask {
   readonly id: string;
-  readonly table: TaskTable;
+  readonly table: Source['table'];
   readonly queue: string;
   readonly queueId: number;
   readonly threadKey: string | null;
@@ -212,7 +253,7 @@ export interface LinkedTask {
 
 interface LinkedRow {
   id: string;
-  source: TaskTable;
+  source: Source['table'];
   name: string;
   queue_id: number;
   thread_key: Buffer | null;
@@ -226,9 +267,10 @@ export const readLinkedTasks = async (sql: Sql, ids: readonly string[]): Promise
   if (ids.length === 0) return [];
   const selects = sources.map((source) =>
     selectFrom(
-      `t.id, '${source.table}' AS source, q.name, t.queue_id, t.thread_key, t.restarted_from, t.dead_letter, ${source.successor} AS successor_id`,
+      `t.id, '${source.table}' AS source, q.name, t.queue_id, t.thread_key, t.restarted_from, ${ofTask(source, 'dead_letter')} AS dead_letter, ${source.successor} AS successor_id`,
       fromIndex(source),
       hasId(ids),
+      ...standsForTask(source),
     ),
   );
   return (await sql.rows<LinkedRow>(...unionOf(selects))).map((row) => {

@@ -30,6 +30,8 @@ export interface StoredParameters extends OperationParameters {
   readonly canaryPerGroup?: number | undefined;
   /** The operations that have restarted the dead canary tasks of this one. */
   readonly canaryRestartIds?: readonly string[];
+  /** The name of the caller who began the latest undo. */
+  readonly undoneBy?: string;
   /** When the latest undo ended. */
   readonly undoneAtMs?: number;
 }

@@ -174,6 +174,10 @@ export const lockAllQueues = ({ manager }: Sql): Promise<QueueRecord[]> =>
 export const listQueues = ({ manager }: Sql): Promise<QueueRecord[]> =>
   manager.find(QueueRecord, { order: { name: 'ASC' } });
 
+/** The queues that a caller may access, by name. */
+export const listOwnQueues = async (sql: Sql, caller: Caller): Promise<QueueRecord[]> =>
+  (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name));
+
 /** Lists a page of queues sorted by id, starting after `id`. */
 export const listQueuesAfter = ({ manager }: Sql, id: number, limit: number): Promise<QueueRecord[]> =>
   manager.find(QueueRecord, { where: { id: MoreThan(id) }, order: { id: 'ASC' }, take: limit });

@@ -24,17 +24,19 @@ export const finishedOfThreads = (threadKeys: readonly string[]): Prepared => [
   [keyList(threadKeys)],
 ];
 
-/** Whether a thread has a dead or a finished task in one of these queues. */
+/** Whether a thread has a dead, a finished or a deleted task in one of these queues. */
 export const hasEndedTask = async (
   sql: Sql,
   threadKey: string,
   queueIds: readonly number[],
 ): Promise<boolean> => {
   const [finished, keys] = finishedOfThreads([threadKey]);
+  const ofThread = [Buffer.from(threadKey, 'hex'), queueIds];
   const rows = await sql.rows(
     `(SELECT t.id FROM ${finished} WHERE t.queue_id IN (?) LIMIT 1) UNION ALL
-     (SELECT id FROM dead_tasks FORCE INDEX (dead_tasks_by_thread) WHERE thread_key = ? AND queue_id IN (?) LIMIT 1)`,
-    [...keys, queueIds, Buffer.from(threadKey, 'hex'), queueIds],
+     (SELECT id FROM dead_tasks FORCE INDEX (dead_tasks_by_thread) WHERE thread_key = ? AND queue_id IN (?) LIMIT 1) UNION ALL
+     (SELECT id FROM task_events FORCE INDEX (task_events_by_thread) WHERE thread_key = ? AND queue_id IN (?) LIMIT 1)`,
+    [...keys, queueIds, ...ofThread, ...ofThread],
   );
   return rows.length > 0;
 };

@@ -84,7 +84,7 @@ const copyDeadToFinished = `
   STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id`;
 const joinById = `${idTable} j STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id`;
 const selectFinishedById = `
-  SELECT f.id, f.queue_id, f.state, f.settled_token, f.successor_id, f.error_type, f.tags, f.superseded_by FROM ${joinById}`;
+  SELECT f.id, f.queue_id, f.thread_id, f.state, f.settled_token, f.successor_id, f.error_type, f.tags, f.superseded_by FROM ${joinById}`;
 const lockFinishedById = `${selectFinishedById} FOR UPDATE`;
 const copyFinishedToDead = `
   INSERT INTO dead_tasks (id, ${carriedInto}, died_at, error_type, error_message, error_group, settled_token, superseded_by)
@@ -101,6 +101,7 @@ const selectExpiredById = `SELECT id, tags FROM finished_tasks FORCE INDEX (PRIM
 /** A finished task. If it was restarted or forwarded, `successorId` is the id of the new task. */
 export interface FinishedRecord extends TaggedTask {
   readonly queueId: number;
+  readonly threadId: string | null;
   readonly state: FinishedState;
   readonly settledToken: string | null;
   readonly successorId: string | null;
@@ -111,6 +112,7 @@ export interface FinishedRecord extends TaggedTask {
 interface FinishedRow {
   id: string;
   queue_id: number;
+  thread_id: Buffer | null;
   state: number;
   settled_token: string | null;
   successor_id: string | null;
@@ -126,6 +128,7 @@ const byId = (rows: readonly FinishedRow[]): Map<string, FinishedRecord> =>
       {
         id: row.id,
         queueId: row.queue_id,
+        threadId: textOrNull(row.thread_id),
         state: finishedStateOf(row.state),
         settledToken: row.settled_token,
         successorId: row.successor_id,

@@ -56,7 +56,7 @@ const selectExpired = (order: 'ASC' | 'DESC'): string => `
   SELECT thread_key, thread_id, scope_queue_id, queue_id ${fromExpiredHolds}
   ORDER BY expires_at ${order}, thread_key ${order} LIMIT ?`;
 const selectOfScope = `
-  SELECT /* scan: the holds of a queue */ thread_key FROM thread_holds WHERE queue_id = ? AND scope_queue_id = queue_id`;
+  SELECT /* scan: the holds of a queue */ ${columns} FROM thread_holds WHERE queue_id = ? AND scope_queue_id = queue_id`;
 const countByQueue = `
   SELECT /* scan: holds are few and have no counter */ queue_id, COUNT(*) AS holds, COUNT(dead_task_id) AS deaths,
     MIN(held_at) AS first_at
@@ -107,14 +107,15 @@ export const deleteHolds = (sql: Sql, keys: readonly string[]): void => {
 
 /**
  * Deletes the holds on the threads that are private to a queue (`threadScope: 'queue'`). This is for when the queue is
- * deleted or changes its `threadScope`. The queue must have no live tasks.
+ * deleted or changes its `threadScope`. The queue must have no live tasks. Returns the deleted holds.
  */
-export const deleteHoldsOfScope = async (sql: Sql, queueId: number): Promise<void> => {
-  const rows = await sql.rows<Pick<HoldRow, 'thread_key'>>(selectOfScope, [queueId]);
+export const deleteHoldsOfScope = async (sql: Sql, queueId: number): Promise<HoldRecord[]> => {
+  const holds = (await sql.rows<HoldRow>(selectOfScope, [queueId])).map(recordOf);
   deleteHolds(
     sql,
-    rows.map((row) => row.thread_key.toString('hex')),
+    holds.map(({ key }) => key),
   );
+  return holds;
 };
 
 /** Returns a map from thread key to hold. Threads that are not held are left out. */

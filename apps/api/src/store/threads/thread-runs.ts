@@ -93,7 +93,10 @@ export const readRunning = async (
   return row === undefined ? null : toRecord(row);
 };
 
-const newestFirst = (left: ThreadRunRecord, right: ThreadRunRecord): number =>
+type Positioned = Pick<ThreadRunRecord, keyof RunPosition>;
+
+/** The order of a thread's ended runs and its events. */
+export const newestFirst = (left: Positioned, right: Positioned): number =>
   (right.endedAtMs ?? 0) - (left.endedAtMs ?? 0) ||
   compareTaskIds(right.taskId, left.taskId) ||
   right.attempt - left.attempt;

@@ -16,7 +16,8 @@ const selectUsed = `
   WHERE ${hasKey('finished_tasks', 'finished_tasks_by_thread', 't.finished_hour = hours.finished_hour AND')}
   UNION SELECT k.hex FROM ${keyTable} k
   WHERE ${hasKey('dead_tasks', 'dead_tasks_by_thread')} OR ${hasKey('thread_holds', 'PRIMARY')}
-    OR ${hasKey('failed_attempts', 'failed_attempts_by_thread')}`;
+    OR ${hasKey('failed_attempts', 'failed_attempts_by_thread')} OR ${hasKey('task_events', 'task_events_by_thread')}
+    OR ${hasKey('hold_events', 'PRIMARY')}`;
 
 /**
  * Finds the queues that used to have their own threads but now share threads with other queues, and that still have

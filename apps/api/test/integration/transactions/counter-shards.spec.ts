@@ -99,7 +99,7 @@ describe('The blocks of counter shards', () => {
   });
 
   it('do not hold up a replica that cannot reserve one', async () => {
-    const outside = await holdOpen(spool, 'INSERT INTO shard_blocks VALUES (0, ?, NOW(3))', [
+    const outside = await holdOpen(spool, 'INSERT INTO shard_blocks VALUES (0, ?, NOW(3), NULL)', [
       Buffer.alloc(16),
     ]);
     const replica = await spool.startSibling();

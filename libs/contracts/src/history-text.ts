@@ -1,0 +1,79 @@
+/** Words and exports the history of a thread, alike in the console and the command line. */
+import { counted, formatCount } from './counts.js';
+import type { HistoryEntry } from './history-entries.js';
+import { markedCsvLine } from './spreadsheet.js';
+import type { HistorySummary, ThreadEvent, ThreadEventKind } from './thread-event.js';
+
+const holdPhrases: Partial<Readonly<Record<ThreadEventKind, string>>> = {
+  held: 'thread held',
+  released: 'hold ended',
+};
+
+/** What has happened, in a word or two. */
+export const describeEventKind = (kind: ThreadEventKind): string => holdPhrases[kind] ?? kind;
+
+/** Who has caused an event: `ann`, `key billing` or `Spool`. Null if that is unknown. */
+export const describeEventActor = ({ by }: Pick<ThreadEvent, 'by'>): string | null => {
+  if (by === null) return null;
+  if (by.type === 'system') return 'Spool';
+  return by.type === 'api-key' ? `key ${by.name}` : by.name;
+};
+
+/** Such as "24 completed, 3 did not". */
+export const describeHistory = ({ completed, notCompleted, restarted, isAtLeast }: HistorySummary): string =>
+  [
+    `${isAtLeast ? 'At least ' : ''}${formatCount(completed)} completed`,
+    `${formatCount(notCompleted)} did not`,
+    ...(restarted === 0 ? [] : [`${counted(restarted, 'death')} led to a restart`]),
+  ].join(', ');
+
+/** An attempt or an event as one flat record of an export. */
+export const historyRecordOf = (entry: HistoryEntry) => {
+  const [run, event] = 'kind' in entry ? [undefined, entry] : [entry, undefined];
+  return {
+    at: event?.at ?? run?.endedAt ?? null,
+    what: event?.kind ?? run?.outcome ?? 'running',
+    taskId: entry.taskId ?? null,
+    queue: entry.queue,
+    type: entry.type ?? null,
+    attempt: run?.attempt ?? null,
+    startedAt: run?.startedAt ?? null,
+    workerId: run?.workerId ?? null,
+    errorType: run?.error?.type ?? null,
+    errorMessage: run?.error?.message ?? null,
+    actorType: event?.by?.type ?? null,
+    actor: event?.by?.name ?? null,
+    reason: event?.reason ?? null,
+    successorId: event?.successorId ?? null,
+    until: event?.until ?? null,
+  };
+};
+
+const columns = [
+  'at',
+  'what',
+  'taskId',
+  'queue',
+  'type',
+  'attempt',
+  'startedAt',
+  'workerId',
+  'errorType',
+  'errorMessage',
+  'actorType',
+  'actor',
+  'reason',
+  'successorId',
+  'until',
+] as const satisfies readonly (keyof ReturnType<typeof historyRecordOf>)[];
+
+/** The first line of a history in CSV. */
+export const historyCsvHeader = markedCsvLine(columns);
+
+/** One line of an export, with its line break. */
+export const historyLineOf = (entry: HistoryEntry, format: 'csv' | 'jsonl'): string => {
+  const record = historyRecordOf(entry);
+  return format === 'csv'
+    ? markedCsvLine(columns.map((name) => record[name]))
+    : `${JSON.stringify(record)}\n`;
+};
