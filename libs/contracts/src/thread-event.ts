@@ -25,7 +25,7 @@ export const threadEventKind = z
   );
 export type ThreadEventKind = z.infer<typeof threadEventKind>;
 
-/** An entry of a thread's history that is no attempt (R34). It never quotes a payload, a result or an error. */
+/** An entry of a thread's history that is no attempt (R35). It never quotes a payload, a result or an error. */
 export const threadEvent = z.object({
   kind: threadEventKind,
   at: timestampOut,

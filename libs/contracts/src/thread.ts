@@ -178,7 +178,7 @@ export const threadRoutes = {
     permission: ['read'],
     summary: 'List the attempts and events of a thread, newest first',
     description: paragraphs(
-      '`events` has the holds, and each task that left the thread without completing, even if it was deleted (R34). You can still read the history after the thread has ended. It leaves out the attempts of deleted tasks, and attempts that a worker released.',
+      '`events` has the holds, and each task that left the thread without completing, even if it was deleted (R35). You can still read the history after the thread has ended. It leaves out the attempts of deleted tasks, and attempts that a worker released.',
     ),
     params: threadParams,
     query: historyQuery,

@@ -87,6 +87,12 @@ describe('The guides on queues', () => {
           [true, [{ limitKey: 'acme', counts: { ready: 1, failing: 0, dead: 0 } }]],
         ],
       },
+      'thread-history.md': {
+        check: [
+          '[events, summary]',
+          [[{ kind: 'deleted', reason: 'Sent twice' }], { completed: 0, notCompleted: 1 }],
+        ],
+      },
       'hot-threads.md': { check: ["(await spool.queues.get('ledger')).lookahead", 100] },
       'priorities-and-limits.md': {
         given: `import { once } from 'node:events';

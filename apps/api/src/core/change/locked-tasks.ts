@@ -51,7 +51,7 @@ export type Outcome =
       readonly kind: 'dead';
       readonly id: string;
       readonly failure: FatalFailure;
-      /** For the thread's history, if the task dies of something else than its worker's failure or a lapse (R34). */
+      /** For the thread's history, if the task dies of something else than its worker's failure or a lapse (R35). */
       readonly event?: TaskEvent;
     }
   | {
@@ -67,7 +67,7 @@ export type Outcome =
   | {
       readonly kind: 'deleted';
       readonly id: string;
-      /** How the task leaves, for its thread's history. Null for an erasure and an undone restart (R34). */
+      /** How the task leaves, for its thread's history. Null for an erasure and an undone restart (R35). */
       readonly event: TaskEvent | null;
       /** The task is kept as CANCELLED, with its history (R26). */
       readonly isCancelled?: true;

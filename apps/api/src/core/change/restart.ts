@@ -132,7 +132,7 @@ export const restartDead = async (
   return restarted;
 };
 
-/** Adds the restarts, and the ends of the holds of their deaths, to the histories of their threads (R34). */
+/** Adds the restarts, and the ends of the holds of their deaths, to the histories of their threads (R35). */
 const recordRestarts = (
   sql: Sql,
   { tasks, threads, schedule }: Placement<Arrival & { readonly dead: Member }>,

@@ -27,7 +27,7 @@ export interface HoldChange {
 /**
  * Holds or releases threads, including empty threads (R22). A held thread's head waits, and a released thread's head
  * becomes eligible. `threads` must have no duplicates. Returns one change per thread, in order. With a `cause`, the
- * changes go into the histories of the threads (R34).
+ * changes go into the histories of the threads (R35).
  *
  * If a thread is held because a task died, releasing it continues without the dead task. To run that task first, use
  * `restartDead` instead.

@@ -1,4 +1,4 @@
-/** Writes what a batch of changes adds to the histories of threads (R34). */
+/** Writes what a batch of changes adds to the histories of threads (R35). */
 import { systemCause } from '../../shared/caller.js';
 import { insertHoldEvents } from '../../store/threads/hold-events.js';
 import { type Departure, insertDepartures, type TaskEvent } from '../../store/threads/task-events.js';

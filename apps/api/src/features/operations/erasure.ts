@@ -128,7 +128,7 @@ const hasChanged = async (sql: Sql, { tasks }: Chains): Promise<boolean> => {
 };
 
 /**
- * Removes tasks from the histories of their threads, with the holds of their deaths (R34). Unless the erasure names its
+ * Removes tasks from the histories of their threads, with the holds of their deaths (R35). Unless the erasure names its
  * tasks by id, the other holds of those threads go too, within the queue and the times of its filter.
  */
 const eraseEvents = async (

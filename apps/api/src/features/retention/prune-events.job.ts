@@ -31,7 +31,7 @@ const findOld = async (sql: Sql): Promise<OldEvents[]> => {
 };
 
 /**
- * Deletes the events in the histories of threads (R34). An event stays as long as a completed task of its queue would,
+ * Deletes the events in the histories of threads (R35). An event stays as long as a completed task of its queue would,
  * and as long as its own task does. The events of a deleted queue go at once.
  */
 @Injectable()

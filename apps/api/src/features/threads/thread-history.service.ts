@@ -36,7 +36,7 @@ import { readThreadParts, type ThreadPart } from '../../store/threads/thread-sco
 import { threadKeyOf } from '../../store/threads/threads.js';
 import { readEventPresenter } from './event-presenter.js';
 
-/** Reads the history of a thread: its runs and its events (R34). */
+/** Reads the history of a thread: its runs and its events (R35). */
 @Injectable()
 export class ThreadHistoryService {
   constructor(private readonly cursors: Cursors) {}

@@ -30,7 +30,7 @@ const selectUnrecordedUntil = `
 
 export const newHolder = (): Buffer => Buffer.concat([Buffer.from(recordingMark, 'hex'), randomBytes(12)]);
 
-/** Until when tasks may have left their threads without an event (R34). 0 if no earlier release has served. */
+/** Until when tasks may have left their threads without an event (R35). 0 if no earlier release has served. */
 export const readUnrecordedUntilMs = async (sql: Sql): Promise<number> =>
   (await sql.rows<{ at: Date | null }>(selectUnrecordedUntil))[0]?.at?.getTime() ?? 0;
 

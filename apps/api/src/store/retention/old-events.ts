@@ -1,4 +1,4 @@
-/** Deletes the events of threads whose retention has ended (R34). */
+/** Deletes the events of threads whose retention has ended (R35). */
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
 import { idValues, rowTable } from '../sql/key-lists.js';

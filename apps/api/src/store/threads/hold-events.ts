@@ -1,4 +1,4 @@
-/** Records the beginnings and ends of holds (R34). */
+/** Records the beginnings and ends of holds (R35). */
 import type { Sql } from '../../database/pipelined-session.js';
 import type { Cause } from '../../shared/caller.js';
 import { idValues, keyList, keyTable } from '../sql/key-lists.js';

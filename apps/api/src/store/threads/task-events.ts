@@ -1,4 +1,4 @@
-/** Records how tasks leave their threads, and what becomes of them afterwards (R34). Lock a task before its events. */
+/** Records how tasks leave their threads, and what becomes of them afterwards (R35). Lock a task before its events. */
 import type { ThreadEventKind } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Cause, systemCause } from '../../shared/caller.js';

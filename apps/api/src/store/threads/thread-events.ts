@@ -1,4 +1,4 @@
-/** Reads the events of threads: those of their tasks, and those of their holds (R34). */
+/** Reads the events of threads: those of their tasks, and those of their holds (R35). */
 import { limits, type ThreadEventKind } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { finishedOfThreads } from '../search/finished-by-thread.js';
