@@ -171,7 +171,7 @@ const doAndUndo = async (request: object): Promise<void> => {
     service.database,
   );
   expect(await step(id)).toEqual({ done: total, failed: 0 });
-  await service.operations.command(id, 'undo', audit);
+  await service.operations.command({ id, command: 'undo' }, audit);
   expect(await step(id)).toEqual({ undone: total });
 };
 
@@ -318,7 +318,7 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
       const completed = await enqueue([{}]);
       await service.settling.complete(await dequeue(1), audit);
       const live = await enqueue([{ threadId: 'a' }, { threadId: 'a' }], 'forwarding');
-      await service.tasks.deleteMany([...live.slice(0, 1), ...completed, ...dead], audit);
+      await service.tasks.deleteMany({ ids: [...live.slice(0, 1), ...completed, ...dead] }, audit);
     },
     'dead_tasks',
     'threads',
@@ -401,7 +401,11 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
       const restarting = await beginOperation('restart', dead);
       await service.transactions.run({ kind: 'delete_dead' }, async (transaction) => {
         const deleted = await lockDead(transaction.sql, dead.slice(0, 1));
-        await deleteDeadTasks(transaction, [...deleted.values()]);
+        await deleteDeadTasks(transaction, [...deleted.values()], {
+          kind: 'deleted',
+          by: 'system',
+          reason: null,
+        });
       });
       await step(restarting.id);
       await service.operations.command(restarting.id, 'undo', audit);

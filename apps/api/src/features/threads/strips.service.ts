@@ -130,8 +130,8 @@ const findAll = async (sql: Sql, { prefix, queueIds, after, rows }: Selection): 
 const idOf = (task: ThreadStrip['front'] | ThreadStrip['waiting'][number]): string | null =>
   task === null || 'hidden' in task ? null : task.id;
 
-const isEmpty = ({ ended, gaps, front, hold }: ThreadStrip): boolean =>
-  ended.length + gaps.length === 0 && front === null && hold === null;
+const isEmpty = ({ ended, front, hold }: ThreadStrip): boolean =>
+  ended.length === 0 && front === null && hold === null;
 
 /** Hides a thread's current state, unless the thread has a live task or a hold in one of the caller's queues. */
 const withinReach = async (
@@ -245,7 +245,8 @@ export class StripsService {
         strip === undefined || taskId === undefined
           ? undefined
           : await readOutside(sql, strip, { threadKey: key, taskId, caller });
-      if (strip === undefined || (isEmpty(strip) && outside === undefined)) throw threadNotFound(threadId);
+      if (strip === undefined || (isEmpty(strip) && strip.gaps.length === 0 && outside === undefined))
+        throw threadNotFound(threadId);
       return { ...strip, outside, checkedAt: isoTime(nowMs) };
     });
   }

@@ -251,7 +251,7 @@ describe('The consistency check', () => {
   });
 
   it('reports a deleted task that is live, and none that is in no table', async () => {
-    await store.settle([{ kind: 'deleted', id: ids.free }]);
+    await store.settle([{ kind: 'deleted', id: ids.free, event: null }]);
     const acceptedIds = [ids.free, ids.head];
     expect(await checkConsistency(store.database, { acceptedIds, deletedIds: [ids.free] })).toEqual([]);
     expect(await checkConsistency(store.database, { acceptedIds, deletedIds: acceptedIds })).toEqual([

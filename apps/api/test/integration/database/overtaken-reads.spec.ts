@@ -161,7 +161,7 @@ describe('A task that an undo brings back between the reads of two tables', () =
     const { id, queue } = await calls.enqueue(await calls.makeQueue());
     const { app, transactions } = await undoneAfter(lookAtLive, 'cancel', queue);
     const service = new TasksService(spool.database, transactions, app.get(WorkersSeen), app.get(Cursors));
-    expect(await service.deleteMany([id], testAuditContext())).toEqual([{ id, status: 'ok' }]);
+    expect(await service.deleteMany({ ids: [id] }, testAuditContext())).toEqual([{ id, status: 'ok' }]);
   });
 });
 
@@ -205,7 +205,7 @@ describe('A deletion', () => {
           : sql;
         isFirstTry = false;
         const deletable = await lockDeletable(new TaskTransaction(watched), [id]);
-        await deleteLocked(transaction, deletable, [id]);
+        await deleteLocked(transaction, deletable, [id], null);
         return [deletable.locked.tasks.size, deletable.dead.size, deletable.finished.size];
       });
       expect(found).toEqual(kind === 'dead' ? [0, 1, 0] : [0, 0, 1]);

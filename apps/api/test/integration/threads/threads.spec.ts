@@ -408,7 +408,13 @@ describe('The history of a thread', () => {
 
     expect(await here.thread(threadId)).toBeNull();
     expect(shortly((await historyOf(threadId)).items)).toEqual([[id, 1, 'completed']]);
-    expect(await historyOf(freshName('nobody'))).toEqual({ items: [], nextCursor: null, lookedBackTo: null });
+    expect(await historyOf(freshName('nobody'))).toEqual({
+      items: [],
+      events: [],
+      summary: expect.objectContaining({ completed: 0, notCompleted: 0 }),
+      nextCursor: null,
+      lookedBackTo: null,
+    });
   });
 
   it('has only the running task and the later runs from a time on', async () => {
