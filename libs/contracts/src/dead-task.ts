@@ -22,6 +22,12 @@ export const deadTask = z.object({
   rootCause: rootCause
     .optional()
     .describe('Present if the stack trace has a cause, or a frame of the application.'),
+  lastFailure: z
+    .object({ ...taskError.omit({ stack: true }).shape, rootCause: rootCause.optional(), headline })
+    .optional()
+    .describe(
+      'The error of the last failed attempt, if the task died because it expired after that attempt.',
+    ),
   holds: deathHold.optional(),
 });
 export type DeadTask = z.infer<typeof deadTask>;
@@ -125,7 +131,7 @@ export type DeadTaskExportQuery = z.output<typeof deadTaskExportQuery>;
 
 /** A line of an export. `redacted` tells whether values of its payload are hidden. */
 export const exportedTask = z.object({
-  ...deadTask.omit({ holds: true, rootCause: true, headline: true }).shape,
+  ...deadTask.omit({ holds: true, rootCause: true, headline: true, lastFailure: true }).shape,
   redacted: z.boolean(),
   payload: z.unknown(),
   history: z.array(taskAttempt),

@@ -42,6 +42,12 @@ export const lastErrorOf = ({ history, expiryError }: TaskRecord) => {
   return { type, message };
 };
 
+/** The error of the last attempt of a task that has died of its expiry, without its stack. */
+export const lastFailureOf = ({ history, expiryError }: TaskRecord) => {
+  const error = expiryError ? history.at(-1)?.error : undefined;
+  return error && { type: error.type, message: error.message };
+};
+
 const hasExpired = (task: TaskRecord): boolean =>
   task.state === 'CANCELLED'
     ? task.end !== null && isExpiredAt(task, task.end.atMs)

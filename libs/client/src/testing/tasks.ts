@@ -28,7 +28,15 @@ import {
   supersede,
 } from './deduplication.js';
 import { firstTokenOf } from './first-runs.js';
-import { holdsOf, lastErrorOf, toDetail, toItemResult, toSummary, toTask } from './responses.js';
+import {
+  holdsOf,
+  lastErrorOf,
+  lastFailureOf,
+  toDetail,
+  toItemResult,
+  toSummary,
+  toTask,
+} from './responses.js';
 import { pageOf, Refusal, requireSupported, type RouteHandlers } from './router.js';
 import { isoTime, type QueueRecord, type Store, type TaskRecord } from './store.js';
 
@@ -317,6 +325,7 @@ export const taskHandlers = (store: Store): RouteHandlers => ({
             ...toSummary(store, task),
             diedAt: isoTime(task.end.atMs),
             error: lastErrorOf(task),
+            lastFailure: lastFailureOf(task),
             group: '',
             holds: holdsOf(task),
           }

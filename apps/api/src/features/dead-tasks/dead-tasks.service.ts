@@ -37,7 +37,7 @@ import { readDeathHolds } from '../../store/threads/death-holds.js';
 import { readVisibleQueues } from '../../store/queues/queues.js';
 import { readHolds } from '../../store/threads/thread-holds.js';
 import { threadKeyOf } from '../../store/threads/threads.js';
-import { withDeathCauses } from '../../store/dead-tasks/death-errors.js';
+import { withDeathCauses, withLastFailures } from '../../store/dead-tasks/death-errors.js';
 
 /** Lists, restarts and deletes dead tasks. */
 @Injectable()
@@ -69,7 +69,10 @@ export class DeadTasksService {
         (task) => toDeadTaskResponse(task, holds.get(task.id)),
         ({ endedAtMs, id }) => [endedAtMs ?? 0, id],
       );
-      const found = { ...listed, items: await withDeathCauses(sql, listed.items) };
+      const found = {
+        ...listed,
+        items: await withLastFailures(sql, await withDeathCauses(sql, listed.items)),
+      };
       if (searchedUpTo === null) return found;
       const { diedAtMs, id } = searchedUpTo;
       return {

@@ -1,4 +1,4 @@
-import { batchesWithin } from '@spool/contracts';
+import { batchesWithin, type DeadTask } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { ListedCause, ListedError } from '../../shared/attempt-summary.js';
 import { idsOf } from '../../shared/collections.js';
@@ -72,6 +72,21 @@ export const withDeathCauses = async <Task extends { readonly id: string; readon
       listed.push({ ...task, ...listedCauseOf({ stack: stacks.get(task.id) ?? null, ...task.error }) });
   }
   return listed;
+};
+
+const selectLastFailures = `
+  SELECT j.id, a.error_type AS type, a.error_message AS message, a.error_stack AS stack FROM ${idTable} j
+  STRAIGHT_JOIN failed_attempts a FORCE INDEX (PRIMARY) ON a.task_id = j.id AND a.attempt = (
+    SELECT MAX(l.attempt) FROM failed_attempts l FORCE INDEX (PRIMARY) WHERE l.task_id = j.id)`;
+
+/** Adds the last failure to the tasks that expired after an attempt, because their own error says only that. */
+export const withLastFailures = async (sql: Sql, tasks: readonly DeadTask[]): Promise<DeadTask[]> => {
+  const ids = idsOf(tasks.filter(({ expired, attempt }) => expired === true && attempt > 0));
+  const failures = new Map<string, ListedError>();
+  for (const batch of batchesWithin(ids, tasksPerStatement, () => 1))
+    for (const row of await sql.rows<Omit<DeathError, 'queue'>>(selectLastFailures, [idList(batch)]))
+      failures.set(row.id, { type: row.type, message: row.message, ...listedCauseOf(row) });
+  return tasks.map((task) => ({ ...task, lastFailure: failures.get(task.id) }));
 };
 
 /**

@@ -37,7 +37,8 @@ import {
 } from '../../exact-numbers.js';
 import { RepeatableOption } from '../../option-checks.js';
 import { RelativeArgument } from '../../server-time.js';
-import { type Column, formatError, formatTime, truncate } from '../../terminal.js';
+import { type Column, formatTime, truncate } from '../../terminal.js';
+import { formatCause } from '../tasks/error-names.js';
 import { exportDeadTasks, type ExportOptions } from './dead-export.js';
 import { withExactSearch } from './exact-search.js';
 import { describeCause } from '../operations/operation-groups.js';
@@ -178,8 +179,10 @@ const deadColumns: readonly Column<DeadTask>[] = [
   { title: 'GROUP', value: ({ group }) => group },
   {
     title: 'ERROR',
-    value: ({ error, rootCause = error, headline }) =>
-      formatError(rootCause.type, headline ?? rootCause.message),
+    value: ({ error, rootCause = error, headline, lastFailure }) =>
+      lastFailure === undefined
+        ? formatCause(rootCause, headline)
+        : `${error.type} after ${formatCause(lastFailure.rootCause ?? lastFailure, lastFailure.headline)}`,
   },
 ];
 
