@@ -49,7 +49,12 @@ async function* everyCommand() {
   const [second, first] = (await here.tasks({ queue: q })).map(({ id }) => id);
   yield* [`tasks explain ${second}`, `next ${q}`, `queues resume ${q}`, `queues backlog ${q}`];
   yield* [`queues overrides pause ${q} a --for 1h`, `queues overrides limit ${q} a --rate 1/1s`];
-  yield* [`queues overrides list`, `queues overrides resume ${q} a`, `queues overrides remove-limits ${q} a`];
+  yield* [
+    `limit-keys list`,
+    `queues overrides list`,
+    `queues overrides resume ${q} a`,
+    `queues overrides remove-limits ${q} a`,
+  ];
   yield* [`threads list`, `threads show ${q}`, `threads members ${q}`, `forecast delete ${first}`];
   yield* [`tasks prioritize ${second} 1`, `tasks reschedule ${second} +1h`, `threads hold ${q} --reason a`];
   yield* [

@@ -4,7 +4,7 @@
  *
  * One page asks every five seconds, as the console does, and a crowd asks ten times a second. Both go to the replicas in
  * turn, as behind a gateway. The processor time of the same installation without a page is subtracted. The round is wrong
- * if the counts differ from what was enqueued.
+ * if the counts differ from what was enqueued. A turn lasts as long as a replica shares a count at most.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { SpoolClient } from '@spool/client';
@@ -65,8 +65,8 @@ const measure = async (
     await work;
     return read()[0]?.value ?? NaN;
   };
-  await pause(durationMs / 4);
-  const atRest = await shareOf(pause(durationMs / 4));
+  await pause(durationMs / 8);
+  const atRest = await shareOf(pause(durationMs / 8));
   const readings: Reading[] = [];
   for (const [reader, everyMs] of readers) {
     const asking = keepAsking(clients, everyMs, durationMs);
@@ -91,7 +91,7 @@ export const openKeyList: Workload<SpoolSide> = {
     await side.prepare([], 3);
     const runs: Record<string, WorkloadRun> = {};
     for (const name of chosenOf(shapeNames, choice))
-      runs[name] = await measure(side, name, 20 * scaled(5_000, size), durationMsOf(60_000, size, choice));
+      runs[name] = await measure(side, name, 20 * scaled(5_000, size), durationMsOf(120_000, size, choice));
     return sideBySide(runs);
   },
 };

@@ -350,6 +350,7 @@ const chainColumns: readonly Column<ChainStep>[] = [
   { title: 'ID', value: ({ id }) => id, align: 'right' },
   { title: 'TYPE', value: ({ task }) => task?.type },
   { title: 'QUEUE', value: ({ task }) => task?.queue },
+  { ...keyColumn, value: ({ task }) => task?.limitKey },
   { title: 'STATE', value: ({ task }) => (task === undefined ? 'unknown' : describeState(task)) },
   { title: 'ORIGIN', value: ({ origin }) => origin && `${origin.kind} of ${origin.id}` },
 ];
