@@ -289,6 +289,17 @@ describe('A list of tasks', () => {
     await expectParameter(page, 'key', limitKey);
   });
 
+  it('of a restart shows whose tasks fail again', async () => {
+    const queue = await calls.makeQueue();
+    await makeDead(calls, queue, [{ limitKey: 'müller' }]);
+    const { id } = await stage.client.operations.create({ action: 'restart', filter: { queue } });
+    await until('the restart', async () => (await calls.queue(queue)).counts.ready === 1);
+    await calls.fail([await calls.takeOne(queue)], { retryAfterMs: hourMs });
+    const page = await stage.open(`/operations/${id}`);
+    await expectShown(rowWith(page, 'Failing attempts', 'müller'));
+    await expectShown(rowWith(page, 'Tasks of the operation', 'müller'));
+  });
+
   it('has no column of keys while no task has one', async () => {
     const queue = await calls.makeQueue();
     await calls.enqueue(queue);

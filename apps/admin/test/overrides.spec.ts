@@ -221,7 +221,7 @@ it('Queues names a paused customer, and the palette resumes it @slow', async () 
   await page.keyboard.press('Control+K');
   await paletteField(page).fill(limitKey);
   await expectText(page, `Paused in ${queue}`);
-  await expectGone(page.getByText(`Pause limit key ${limitKey}`));
+  await expectGone(page.getByRole('dialog').getByText(`Pause limit key ${limitKey}`));
   await page.getByText(`Resume limit key ${limitKey}`).click();
   await expectText(page, `Resumed key ${limitKey} in ${queue}`);
   await expectGone(badge);

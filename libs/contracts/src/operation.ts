@@ -647,6 +647,10 @@ export const operationTask = z.object({
     .string()
     .optional()
     .describe('For `restart` and `retry`: the type of the dead task, while that task is kept.'),
+  limitKey: z
+    .string()
+    .optional()
+    .describe('For `restart` and `retry`: the limit key of the dead task, while that task is kept.'),
   error: z
     .object({
       type: z.string().nullable().describe('The type of the root cause.'),

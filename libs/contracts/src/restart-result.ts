@@ -28,6 +28,7 @@ export type CurrentCounts = z.infer<typeof currentCounts>;
 export const retryingTask = z.object({
   id: taskId,
   group: z.string().nullable().describe('The error group from which the operation restarted it.'),
+  limitKey: z.string().optional().describe('Present if the task has a limit key.'),
   failedAttempts: count,
   maxAttempts: count,
   errorType: z.string().nullable(),

@@ -16,7 +16,10 @@ export const limitKeyColumn = <Row,>(keyOf: KeyOf<Row>, options: Partial<Column<
 /** The limit key of a row that is a task. */
 export const keyOfTask = ({ limitKey }: { readonly limitKey?: string | undefined }) => limitKey;
 
-/** Adds the limit key after the column of queues, if a row has one. `keyOf` must be the same function at every call. */
+/**
+ * Adds the limit key if a row has one: after the column of queues, or else after the first column.
+ * `keyOf` must be the same function at every call.
+ */
 export const useColumnsWithKey = <Row,>(
   columns: readonly Column<Row>[],
   rows: readonly Row[],
@@ -27,7 +30,11 @@ export const useColumnsWithKey = <Row,>(
   const showsOnPhone = useIsPhone();
   return useMemo(() => {
     if (!hasKey) return columns;
-    const position = columns.findIndex(({ name }) => name === 'Queue') + 1;
+    const position =
+      Math.max(
+        0,
+        columns.findIndex(({ name }) => name === 'Queue'),
+      ) + 1;
     return columns.toSpliced(position, 0, limitKeyColumn(keyOf, { showsOnPhone }));
   }, [columns, hasKey, keyOf, showsOnPhone]);
 };

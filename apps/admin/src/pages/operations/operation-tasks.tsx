@@ -9,6 +9,7 @@ import {
 } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import { useOperationTasks } from '../../api/operation-tasks.js';
+import { keyOfTask, useColumnsWithKey } from '../../features/addresses/limit-key-column.js';
 import { queueColumn, taskColumn, threadColumn } from '../../features/addresses/links.js';
 import { awaitsEnds } from '../../features/operations/operation-text.js';
 import { LiveTable } from '../../features/reads/live-table.js';
@@ -87,6 +88,8 @@ export const OperationTasks = ({ operation }: { readonly operation: Operation })
   const outcome = operationOutcome.safeParse(route.useSearch().outcome).data;
   const navigate = route.useNavigate();
   const isRestart = awaitsEnds(operation);
+  const list = useOperationTasks(operation.id, outcome);
+  const columns = useColumnsWithKey(isRestart ? restartColumns : otherColumns, list.rows, keyOfTask);
   return (
     <Section
       title={unitOf(operation.action) === 'task' ? 'Tasks' : 'Threads'}
@@ -109,8 +112,8 @@ export const OperationTasks = ({ operation }: { readonly operation: Operation })
     >
       <LiveTable
         label="Tasks of the operation"
-        columns={isRestart ? restartColumns : otherColumns}
-        list={useOperationTasks(operation.id, outcome)}
+        columns={columns}
+        list={list}
         isFiltered={outcome !== undefined}
         emptyText="The operation has no tasks."
       />

@@ -1,5 +1,6 @@
 /** The parts of an operation's page about restarted tasks that fail and are retried. */
 import { counted, formatCount, type OperationDetail, type RetryingTask } from '@spool/contracts';
+import { keyOfTask, useColumnsWithKey } from '../../features/addresses/limit-key-column.js';
 import { taskColumn } from '../../features/addresses/links.js';
 import { ErrorCause, errorColumnOf } from '../../features/errors/error-cause.js';
 import { Section } from '../../ui/page/page.js';
@@ -38,22 +39,21 @@ const retryingColumns: readonly Column<RetryingTask>[] = [
 const maxRetryingRows = 10;
 
 /** The restarted tasks that fail and are retried. They count as failed again only when they have died. */
-export const RetryingTasks = ({ operation: { retrying = [] } }: OperationProps) =>
-  retrying.length > 0 && (
+export const RetryingTasks = ({ operation: { retrying = [] } }: OperationProps) => {
+  const rows = retrying.slice(0, maxRetryingRows);
+  const columns = useColumnsWithKey(retryingColumns, rows, keyOfTask);
+  if (rows.length === 0) return null;
+  return (
     <Section
       title="Failing attempts"
       aside={
         retrying.length > maxRetryingRows && <span className="faint">the next {maxRetryingRows} retries</span>
       }
     >
-      <DataTable
-        label="Failing attempts"
-        columns={retryingColumns}
-        rows={retrying.slice(0, maxRetryingRows)}
-        rowKey={({ id }) => id}
-      />
+      <DataTable label="Failing attempts" columns={columns} rows={rows} rowKey={({ id }) => id} />
     </Section>
   );
+};
 
 /** Warns of failing attempts in the sentence of the page. */
 export const RetryingNotice = ({ operation: { retrying = [], current } }: OperationProps) =>

@@ -8,7 +8,7 @@ import { PartResult } from '../../features/reads/query-result.js';
 import { Section } from '../../ui/page/page.js';
 
 const Links = ({ queue, page }: { readonly queue: string; readonly page: FirstKeys }) => (
-  <Group gap="0 16px" justify="flex-end" flex={1}>
+  <Group gap="6px 16px" justify="flex-end" flex={1}>
     <CountedAt page={page} />
     {page.overriddenTotal !== null && page.overriddenTotal > 0 && (
       <Link to="/limit-keys" search={{ queue, show: 'overridden' }}>

@@ -168,6 +168,7 @@ const findDelays = async (
         : {
             id: task.id,
             group: groupOf.get(task.id) ?? null,
+            limitKey: task.limitKey ?? undefined,
             failedAttempts: task.attempt - (lease === null ? 0 : 1),
             maxAttempts: task.maxAttempts,
             errorType: error.type,

@@ -1,4 +1,4 @@
-/** Adds the present outcome, the type and the original error to the listed tasks of a restart. */
+/** Adds the present outcome, the type, the limit key and the original error to the listed tasks of a restart. */
 import type { CurrentOutcome, Operation, OperationTask } from '@spool/contracts';
 import { hasEnded } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -94,6 +94,7 @@ export const withRestartDetails = async (
           ...task,
           current: currentOf(task),
           type: originals.get(task.id)?.type ?? undefined,
+          limitKey: originals.get(task.id)?.limitKey ?? undefined,
           error: errors.get(task.id),
         }
       : task,

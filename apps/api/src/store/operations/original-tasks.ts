@@ -6,10 +6,12 @@ export interface OriginalTask {
   readonly id: string;
   readonly queue: string;
   readonly type: string | null;
+  readonly limitKey: string | null;
 }
 
 const selectOriginals = `
-  SELECT j.id, q.name AS queue, CONVERT(COALESCE(d.type, f.type) USING utf8mb4) AS type
+  SELECT j.id, q.name AS queue, CONVERT(COALESCE(d.type, f.type) USING utf8mb4) AS type,
+    CONVERT(COALESCE(d.limit_key, f.limit_key) USING utf8mb4) AS limitKey
   FROM ${idTable} j
   LEFT JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id
   LEFT JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id
