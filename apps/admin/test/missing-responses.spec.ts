@@ -106,7 +106,12 @@ const stage: ConsoleStage = setUpConsole(async ({ client }) => {
   await client.tasks.complete(logged, { leaseToken });
   for (const threadId of ['customer-42', 'ended'])
     await client.threads.hold(threadId, { reason: 'An audit' });
-  const restarted = await makeDeadTask(client, 'mail', { payload: 1 }, { message: 'Answered 503' });
+  const restarted = await makeDeadTask(
+    client,
+    'mail',
+    { payload: 1, limitKey: 'acme' },
+    { message: 'Answered 503' },
+  );
   const operation = await client.operations.create({ action: 'restart', filter: { queue: 'mail' } });
   const restart = await eventually(
     'the restart',
