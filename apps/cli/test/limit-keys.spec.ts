@@ -1,3 +1,5 @@
+import { PassThrough } from 'node:stream';
+import { text as readText } from 'node:stream/consumers';
 import { describe, expect, it } from '@jest/globals';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
@@ -27,5 +29,17 @@ describe('The command line: limit keys', () => {
       ['--limit-key', 'globex', '--queue', queue],
     ])
       expect((await cli.json('limit-keys', ...given))['items']).toMatchObject([{ limitKey: 'globex' }]);
+  });
+
+  it('shows the wait in a terminal of 100 columns', async () => {
+    const queue = await tasks.makeQueue();
+    await tasks.enqueue(queue, { limitKey: 'cus_Q8x7Lk2mN4pR9sT1' });
+    const stdout = Object.assign(new PassThrough(), { columns: 100 });
+    const printed = readText(stdout);
+    await cli.runWith(['limit-keys', '--queue', queue], { stdout });
+    stdout.end();
+    const [, row = ''] = (await printed).split('\n');
+    expect(row).toMatch(/^cus_Q8x7Lk2mN4pR9sT1 .* \d{4}-\d\d-\d\d \d\d:\d\d/);
+    expect(row.length).toBeLessThanOrEqual(100);
   });
 });

@@ -13,8 +13,8 @@ interface ListOptions extends PagingOptions {
   readonly sort?: LimitKeySort;
 }
 
-/** A narrower terminal has no room for the less telling columns. */
-const wideColumns = 130;
+/** The width that a terminal needs to show these columns. The column that the list is sorted by is always shown. */
+const leastRoom = { wait: 100, scheduled: 130, backoff: 130 } as const;
 
 const countColumn = (count: keyof LimitKeySummary['counts']): Column<LimitKeySummary> => ({
   title: count.toUpperCase(),
@@ -28,7 +28,8 @@ const noteOf = (key: LimitKeySummary): string =>
     .join('; ');
 
 const columnsOf = (room: number | null, sort: LimitKeySort | undefined): Column<LimitKeySummary>[] => {
-  const hasRoomFor = (name: LimitKeySort): boolean => room === null || room >= wideColumns || name === sort;
+  const hasRoomFor = (name: keyof typeof leastRoom): boolean =>
+    room === null || room >= leastRoom[name] || name === sort;
   return [
     { title: 'KEY', value: ({ limitKey }) => limitKey },
     { title: 'QUEUE', value: ({ queue }) => queue },
