@@ -60,10 +60,17 @@ export const rankCanaries = <Task extends CanaryCandidate>(
 
 /** The search for further keys and threads ends after this many tasks, because a selection may have no others. */
 const maxComparedTasks = 10_000;
+/** The search for a key that is not failing ends after this many tasks, because every key may be failing. */
+const maxFailingTasks = 50_000;
 
 /** Whether it is worth reading more pending tasks, after `chosen` were the best among the first `compared`. */
 export const mayFindBetter = (
   chosen: readonly Partial<Omit<RankedCanary<unknown>, 'task'>>[],
   compared: number,
 ): boolean =>
-  chosen.some(({ delay = 0, repeats = 0 }) => delay > 0 || (repeats > 0 && compared < maxComparedTasks));
+  chosen.some(
+    ({ delay = 0, repeats = 0 }) =>
+      delay === delays.paused ||
+      (delay === delays.failing && compared < maxFailingTasks) ||
+      (repeats > 0 && compared < maxComparedTasks),
+  );

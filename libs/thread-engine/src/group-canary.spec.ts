@@ -105,6 +105,7 @@ describe('The canary tasks', () => {
     const repeated = [{ delay: delays.none, repeats: 1 }];
     expect([mayFindBetter(repeated, 500), mayFindBetter(repeated, 16_000)]).toEqual([true, false]);
     expect(mayFindBetter([{ delay: delays.failing, repeats: 0 }], 16_000)).toBe(true);
+    expect(mayFindBetter([{ delay: delays.failing, repeats: 0 }], 50_000)).toBe(false);
     expect(mayFindBetter([{ delay: delays.none, repeats: 0 }], 500)).toBe(false);
   });
 });

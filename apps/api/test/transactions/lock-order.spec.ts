@@ -171,7 +171,7 @@ const doAndUndo = async (request: object): Promise<void> => {
     service.database,
   );
   expect(await step(id)).toEqual({ done: total, failed: 0 });
-  await service.operations.command(id, 'undo', audit);
+  await service.operations.command({ id, command: 'undo' }, audit);
   expect(await step(id)).toEqual({ undone: total });
 };
 
@@ -404,7 +404,7 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
         await deleteDeadTasks(transaction, [...deleted.values()]);
       });
       await step(restarting.id);
-      await service.operations.command(restarting.id, 'undo', audit);
+      await service.operations.command({ id: restarting.id, command: 'undo' }, audit);
       await step(restarting.id);
       await step((await beginOperation('delete', dead.slice(1))).id);
       const filter = { ids: await enqueue([{ threadId: 'a', limitKey: 'a' }, { threadId: 'a' }], 'limited') };

@@ -23,7 +23,7 @@ import { toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { Cursors, idValue } from '../../shared/cursor.js';
 import { hasEndedTask } from '../../store/search/finished-by-thread.js';
-import { listOverrides } from '../../store/queues/overrides.js';
+import { findQueuesOfKey } from '../../store/queues/key-counts.js';
 import { readPayloadMatches } from '../../store/search/payload-matches.js';
 import { listQueues, type QueueRecord, threadScopeOf, visibleQueueIds } from '../../store/queues/queues.js';
 import { readThreadParts, threadKeysOf } from '../../store/threads/thread-scopes.js';
@@ -90,7 +90,7 @@ export class SearchService {
     reads: Reads,
   ): Promise<Suggestions> {
     const isKey = limitKeys === true && limitKey.safeParse(text).success;
-    const ofKey = isKey ? await this.findQueuesOfKey(text, caller, reads) : [];
+    const ofKey = isKey ? await this.namesOfQueuesWith(text, caller, reads) : [];
     return await reads.readSnapshot(async (sql) => {
       const queues = await listOwnQueues(sql, caller);
       const names = new Map(queues.map(({ id, name }) => [id, name]));
@@ -116,17 +116,18 @@ export class SearchService {
     });
   }
 
-  private async findQueuesOfKey(key: string, caller: Caller, reads: Reads): Promise<string[]> {
-    const { queues, overrides } = await reads.read(async (sql) => {
-      const own = await listOwnQueues(sql, caller);
-      const selection = { queueIds: own.map(({ id }) => id), limitKey: key, rows: own.length };
-      return { queues: own, overrides: await listOverrides(sql, { ...selection, after: [0, ''] }) };
-    });
-    const counted = await this.keyCounts.of(queues);
+  private async namesOfQueuesWith(key: string, caller: Caller, reads: Reads): Promise<string[]> {
+    const queues = await reads.read((sql) => listOwnQueues(sql, caller));
+    const current = await reads.read((sql) =>
+      findQueuesOfKey(
+        sql,
+        queues.map(({ id }) => id),
+        key,
+      ),
+    );
+    const counted = await this.keyCounts.of(queues.filter(({ id }) => !current.has(id)));
     return queues
-      .filter(
-        ({ id }) => counted.get(id)?.byKey.has(key) === true || overrides.some((one) => one.queueId === id),
-      )
+      .filter(({ id }) => current.has(id) || counted.get(id)?.byKey.has(key) === true)
       .map(({ name }) => name);
   }
 }

@@ -169,13 +169,14 @@ const selectSeenWorkers = `
   WHERE queue_id = ? AND last_call_at > NOW(3) - ${seenWithin} ORDER BY last_call_at LIMIT ${mostWorkers}`;
 /**
  * Selects the workers that ask for tasks or are busy. A replica that pushes stops asking while the endpoint throttles,
- * so it counts for as long as it is listed.
+ * so it counts for as long as it is listed. So does a worker that is busy in another queue.
  */
 const selectPresentWorkers = `
-  SELECT /* scan: the workers and leases of one queue */ k.types FROM (
+  SELECT /* scan: the workers of one queue, and the leases */ k.types FROM (
     SELECT worker_id FROM workers FORCE INDEX (workers_by_queue)
     WHERE queue_id = ? AND last_call_at > NOW(3) - ${seenWithin}
-      AND (last_call_at > NOW(3) - ${askedWithin} OR worker_id LIKE '${pushWorkerPrefix}%')
+      AND (last_call_at > NOW(3) - ${askedWithin} OR worker_id LIKE '${pushWorkerPrefix}%'
+        OR worker_id IN (SELECT b.worker_id FROM leases b))
     UNION
     SELECT worker_id FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id = ?) p
   STRAIGHT_JOIN workers k FORCE INDEX (PRIMARY) ON k.worker_id = p.worker_id AND k.queue_id = ? LIMIT ${mostWorkers}`;

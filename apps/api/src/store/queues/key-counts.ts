@@ -104,3 +104,20 @@ export const countByKey = async (
 
 export const enqueuedOf = ({ ready, waiting, scheduled, backoff }: KeyCounts): number =>
   ready + waiting + scheduled + backoff;
+
+const selectQueuesOfKey = `
+  SELECT /* any order */ queue_id FROM overrides FORCE INDEX (PRIMARY) WHERE queue_id IN (?) AND limit_key = ? AND expires_at > NOW(3)
+  UNION SELECT queue_id FROM lanes FORCE INDEX (PRIMARY) WHERE queue_id IN (?) AND lane = ?
+  UNION SELECT /* scan: the running tasks of one key */ queue_id FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id IN (?) AND limit_key = ?`;
+
+/** Finds the queues in which a key has an override, parked tasks or running tasks. Unlike a shared count, this is current. */
+export const findQueuesOfKey = async (
+  sql: Sql,
+  queueIds: readonly number[],
+  limitKey: string,
+): Promise<Set<number>> => {
+  if (queueIds.length === 0) return new Set();
+  const values = [queueIds, Buffer.from(limitKey, 'utf8')];
+  const rows = await sql.rows<{ queue_id: number }>(selectQueuesOfKey, [...values, ...values, ...values]);
+  return new Set(rows.map((row) => row.queue_id));
+};

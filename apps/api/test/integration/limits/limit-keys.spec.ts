@@ -167,6 +167,15 @@ describe('The list of limit keys', () => {
     expect(counts()).toBe(1);
   });
 
+  it('does not keep a new key from the suggestions', async () => {
+    const [queue, limitKey] = [await here.makeQueue(), freshName('key')];
+    await here.enqueue(queue, { limitKey: 'a' });
+    await list({ queue });
+    await here.enqueue(queue, { limitKey });
+    const { body } = await spool.call('GET', `/v1/search/suggestions?limitKeys=true&text=${limitKey}`);
+    expect(body.limitKeyQueues).toEqual([queue]);
+  });
+
   it('gives lower bounds for more tasks than it counts', async () => {
     const queue = await here.makeQueue();
     await here.enqueueBatch(queue, repeat(6, { limitKey: 'a' }));

@@ -67,6 +67,15 @@ describe('A worker still counts', () => {
     expect((await calls.explain(await enqueueSyncs(queue))).causes).toEqual([]);
   });
 
+  it('while it is busy in another queue', async () => {
+    const [queue, other] = [await calls.makeQueue(), await calls.makeQueue()];
+    await calls.enqueue(other);
+    await calls.takeOne(other, { workerId: 'both' });
+    await asked(queue, 'both', ['sync'], 50);
+    await asked(queue, 'other', ['mail'], 0);
+    expect((await calls.explain(await enqueueSyncs(queue))).causes).toEqual([]);
+  });
+
   it.each([40, 3_600])('while it has been busy with another type for %i seconds', async (seconds) => {
     const queue = await calls.makeQueue();
     await calls.enqueue(queue, { type: 'export' });

@@ -40,6 +40,7 @@ import {
   printGroups,
   printRetrying,
 } from './operation-groups.js';
+import { keyColumn } from '../tasks/tasks.js';
 import { noteOtherDead } from './other-dead.js';
 import { ifReadable } from './side-effects.js';
 
@@ -87,6 +88,7 @@ const operationTaskColumns: readonly Column<OperationTask>[] = [
   { title: 'TASK', value: ({ id }) => id, align: 'right' },
   { title: 'QUEUE', value: ({ queue }) => queue },
   { title: 'THREAD', value: ({ threadId }) => threadId },
+  keyColumn,
   { title: 'OUTCOME', value: ({ outcome, code }) => (code === null ? outcome : `${outcome}: ${code}`) },
   { title: 'NEW ID', value: ({ newId }) => newId, align: 'right' },
   { title: 'GROUP', value: ({ newGroup, group }) => newGroup ?? group },
