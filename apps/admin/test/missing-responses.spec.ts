@@ -100,18 +100,14 @@ const noteTraffic = ({ spool }: ConsoleStage, queue: string): Promise<void> =>
 const stage: ConsoleStage = setUpConsole(async ({ client }) => {
   const { deadId } = await makeBusyThread(client, { queue: 'orders', threadId: 'customer-42' });
   await client.queues.put('mail', {});
+  await client.overrides.setLimits('mail', 'acme', { maxInProgress: 1 });
   const logged = await enqueue(client, 'mail', { payload: 1, threadId: 'ended' });
   const { leaseToken } = await takeOne(client, 'mail');
   await client.tasks.log(logged, { leaseToken, lines: [{ message: 'Sent' }] });
   await client.tasks.complete(logged, { leaseToken });
   for (const threadId of ['customer-42', 'ended'])
     await client.threads.hold(threadId, { reason: 'An audit' });
-  const restarted = await makeDeadTask(
-    client,
-    'mail',
-    { payload: 1, limitKey: 'acme' },
-    { message: 'Answered 503' },
-  );
+  const restarted = await makeDeadTask(client, 'mail', { payload: 1 }, { message: 'Answered 503' });
   const operation = await client.operations.create({ action: 'restart', filter: { queue: 'mail' } });
   const restart = await eventually(
     'the restart',
@@ -191,7 +187,7 @@ const pages: Readonly<Record<string, readonly string[]>> = {
     'tasks/{restarted}/explain',
     'tasks/{restart}',
   ],
-  '/limit-keys': ['limit-keys'],
+  '/limit-keys': ['api-keys', 'limit-keys'],
   '/threads': ['thread-strips'],
   '/threads?show=held': ['thread-holds', 'thread-strips'],
   '/threads/line?threadId=customer-42': [
