@@ -100,6 +100,7 @@ const noteTraffic = ({ spool }: ConsoleStage, queue: string): Promise<void> =>
 const stage: ConsoleStage = setUpConsole(async ({ client }) => {
   const { deadId } = await makeBusyThread(client, { queue: 'orders', threadId: 'customer-42' });
   await client.queues.put('mail', {});
+  await client.overrides.setLimits('mail', 'acme', { maxInProgress: 1 });
   const logged = await enqueue(client, 'mail', { payload: 1, threadId: 'ended' });
   const { leaseToken } = await takeOne(client, 'mail');
   await client.tasks.log(logged, { leaseToken, lines: [{ message: 'Sent' }] });
@@ -186,7 +187,7 @@ const pages: Readonly<Record<string, readonly string[]>> = {
     'tasks/{restarted}/explain',
     'tasks/{restart}',
   ],
-  '/limit-keys': ['limit-keys'],
+  '/limit-keys': ['api-keys', 'limit-keys'],
   '/threads': ['thread-strips'],
   '/threads?show=held': ['thread-holds', 'thread-strips'],
   '/threads/line?threadId=customer-42': [

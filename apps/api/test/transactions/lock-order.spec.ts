@@ -408,7 +408,7 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
         });
       });
       await step(restarting.id);
-      await service.operations.command(restarting.id, 'undo', audit);
+      await service.operations.command({ id: restarting.id, command: 'undo' }, audit);
       await step(restarting.id);
       await step((await beginOperation('delete', dead.slice(1))).id);
       const filter = { ids: await enqueue([{ threadId: 'a', limitKey: 'a' }, { threadId: 'a' }], 'limited') };
