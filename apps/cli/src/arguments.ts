@@ -78,6 +78,9 @@ export interface PagingOptions {
 export const subcommand = (parent: Command, usage: string, description: string): Command =>
   parent.command(usage).description(description);
 
+/** A script may pass an empty reason, which Spool would refuse. */
+export const reasonOf = ({ reason }: { readonly reason?: string }) => (reason === '' ? undefined : reason);
+
 const fullNameOf = (command: Command): string =>
   command.parent === null ? 'spool' : `${fullNameOf(command.parent)} ${command.name()}`;
 
@@ -169,18 +172,24 @@ async function* whileRead<Item>(
   }
 }
 
+const listedPages = <Item>(context: CommandContext, options: PagingOptions, read: ReadPage<Item>) =>
+  whileRead(context, pagesOf(withProgress(context, read), options));
+
 /**
  * Prints a list as one JSON document, page by page. Nothing is printed if the first page cannot be read. If a later one
- * cannot be read, the document ends with the cursor of that page.
+ * cannot be read, the document ends with the cursor of that page. `others` gives the members that follow the cursor.
  */
-const printJsonList = async <Item>(
-  { output }: CommandContext,
-  pages: AsyncIterable<Page<Item>>,
+export const printJsonList = async <Item>(
+  context: CommandContext,
+  options: PagingOptions,
+  read: ReadPage<Item>,
+  others: () => object = () => ({}),
 ): Promise<void> => {
+  const { output } = context;
   let nextCursor: string | null | undefined;
   let count = 0;
   try {
-    for await (const page of pages) {
+    for await (const page of listedPages(context, options, read)) {
       if (nextCursor === undefined) await output.write('{"items":[');
       ({ nextCursor } = page);
       for (const item of page.items) {
@@ -189,7 +198,7 @@ const printJsonList = async <Item>(
       }
     }
   } finally {
-    if (nextCursor !== undefined) await output.line(`],"nextCursor":${escapedJson(nextCursor)}}`);
+    if (nextCursor !== undefined) await output.line(`],${escapedJson({ nextCursor, ...others() }).slice(1)}`);
   }
 };
 
@@ -201,11 +210,10 @@ export const printList = async <Item>(
   read: ReadPage<Item>,
 ): Promise<void> => {
   const { output } = context;
-  const pages = whileRead(context, pagesOf(withProgress(context, read), options));
-  if (output.isJson) return await printJsonList(context, pages);
+  if (output.isJson) return await printJsonList(context, options, read);
   let nextCursor: string | null = null;
   let count = 0;
-  for await (const page of pages) {
+  for await (const page of listedPages(context, options, read)) {
     if (page.items.length > 0) await output.table(columns, page.items);
     count += page.items.length;
     ({ nextCursor } = page);

@@ -31,7 +31,7 @@ export class CommandError extends Error {
   }
 }
 
-/** The failure of another program, which has printed its own message. */
+/** A failure whose message is already printed, by a command or by another program. */
 export class ReportedError extends Error {
   override readonly name = 'ReportedError';
 

@@ -109,6 +109,14 @@ describe('The commands of the guide on hot threads', () => {
   });
 });
 
+it("The commands of the guide on a thread's history print and export it", async () => {
+  const { id } = await here.enqueue(await here.makeQueue(), { threadId: 'account-27' });
+  await makeClient().tasks.deleteBatch([id], { reason: 'Sent twice' });
+  const [commands] = blocksOf('thread-history.md', 'sh', 1);
+  expect(await terminal.run(commands)).toMatch(/^0 completed, 1 did not[^]*deleted +Sent twice/);
+  expect(await terminal.run('cat account-27.csv')).toMatch(/at,what,taskId.*\r?\n.*,deleted,.*,Sent twice,/);
+});
+
 describe('The commands of the guide on retries', () => {
   const run = (place: number) => terminal.run(blocksOf('retries-and-dead-tasks.md', 'sh', 3)[place] ?? '');
   const ofAnn = (payload: string) => ({ threadId: 'ann', payload });

@@ -63,7 +63,7 @@ export const taskNotFound = (id: string): SpoolError =>
 
 /** The thread has no member that the caller may read (R10). */
 export const threadNotFound = (threadId: string): SpoolError =>
-  new SpoolError('thread_not_found', `Thread "${threadId}" has no live tasks, so it does not exist.`);
+  new SpoolError('thread_not_found', `Thread "${threadId}" has no live tasks.`);
 
 /** The database cannot be reached or is too busy; the caller may try again. */
 export const unavailable = (detail: string, cause?: unknown): SpoolError =>

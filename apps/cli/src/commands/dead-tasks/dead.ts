@@ -20,6 +20,7 @@ import {
   listCommand,
   type PagingOptions,
   printList,
+  reasonOf,
   subcommand,
   timeArgument,
   wholeNumberArgument,
@@ -35,11 +36,12 @@ import {
   type NumberOptions,
   numbersKeptBy,
 } from '../../exact-numbers.js';
+import type { ExportOptions } from '../../exports.js';
 import { RepeatableOption } from '../../option-checks.js';
 import { RelativeArgument } from '../../server-time.js';
 import { type Column, formatTime, truncate } from '../../terminal.js';
 import { formatCause } from '../tasks/error-names.js';
-import { exportDeadTasks, type ExportOptions } from './dead-export.js';
+import { exportDeadTasks } from './dead-export.js';
 import { withExactSearch } from './exact-search.js';
 import { describeCause } from '../operations/operation-groups.js';
 import { noteDeadOfErrors } from '../operations/other-dead.js';
@@ -97,9 +99,6 @@ const collectSearch = (text: string, before?: RelativeArgument): RelativeArgumen
 /** Only the field for a single queue puts an operation or an export into that queue's activity. */
 const oneOrSeveral = (name: 'queue' | 'group', values: readonly string[] | undefined) =>
   values === undefined ? {} : { [values.length === 1 ? name : `${name}s`]: values.join(',') };
-
-/** A script may pass an empty reason, which Spool would refuse. */
-const reasonOf = ({ reason }: { readonly reason?: string }) => (reason === '' ? undefined : reason);
 
 const withDeadFilter = (command: Command): Command =>
   command

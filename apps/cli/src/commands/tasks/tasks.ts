@@ -22,6 +22,7 @@ import {
   durationArgument,
   listCommand,
   printList,
+  reasonOf,
   subcommand,
   timeArgument,
   wholeNumberArgument,
@@ -493,14 +494,17 @@ const addRemovalCommands = (tasks: Command): void => {
     'delete <ids...>',
     'Delete up to 1,000 tasks in any state; their threads continue with the next task',
   )
+    .option('--reason <text>', 'the reason, which everybody can read')
     .option('-y, --yes', 'do not ask for confirmation')
     .action(
-      withContext(async (context, ids: readonly string[], options: ConfirmOptions) => {
-        const typed = ids.length > limits.untypedCount ? ids.length : undefined;
-        await context.output.confirm(`Delete ${counted(ids.length, 'task')} for good?`, options, typed);
-        const { results } = await context.client.tasks.deleteBatch(ids);
-        await printResults(context, results, 'deleted');
-      }),
+      withContext(
+        async (context, ids: readonly string[], options: ConfirmOptions & { readonly reason?: string }) => {
+          const typed = ids.length > limits.untypedCount ? ids.length : undefined;
+          await context.output.confirm(`Delete ${counted(ids.length, 'task')} for good?`, options, typed);
+          const { results } = await context.client.tasks.deleteBatch(ids, { reason: reasonOf(options) });
+          await printResults(context, results, 'deleted');
+        },
+      ),
     );
 };
 

@@ -1,25 +1,29 @@
 import { SpoolProblem } from '@spool/client';
 import {
+  entriesOf,
+  exportFormat,
   type FailureForecast,
   type HeldThread,
+  limits,
   type NextStep,
   type Resolution,
   resolution,
   type ThreadHold,
   type ThreadMember,
-  type ThreadRun,
   type ThreadSummary,
 } from '@spool/contracts';
 import { Argument, Option, type Command } from 'commander';
 import { listCommand, printList, subcommand, timeArgument, type PagingOptions } from '../../arguments.js';
 import { withContext, type CommandContext } from '../../context.js';
-import { formatTime, type Column, type ConfirmOptions } from '../../terminal.js';
+import { CommandError, exitCodes, ReportedError } from '../../errors.js';
+import { escapeText, formatTime, type Column, type ConfirmOptions } from '../../terminal.js';
 import { ifReadable, warnOfSideEffects } from '../operations/side-effects.js';
-import { describeHold, formatCause } from './error-names.js';
+import { describeHold } from './error-names.js';
 import { describeNextStep, describeRun, taskColumns } from './tasks.js';
+import { exportHistory, type HistoryOptions, printFirstPage, printHistory } from './thread-history.js';
 
 interface ScopeOptions {
-  readonly queue?: string;
+  readonly queue?: string | undefined;
 }
 
 interface ThreadListOptions extends PagingOptions, ScopeOptions {
@@ -50,24 +54,6 @@ const memberColumns: readonly Column<ThreadMember>[] = taskColumns.map(({ value,
   value: (member) => ('hidden' in member ? (column.title === 'ID' ? hidden : '') : value(member)),
 }));
 
-/** A task that was not due yet has lost no turn. */
-const describeOvertake = ({ overtook }: ThreadRun): string | undefined =>
-  overtook === undefined || overtook.reason === 'scheduled_at'
-    ? undefined
-    : `${overtook.taskId} (${overtook.reason})`;
-
-const runColumns: readonly Column<ThreadRun>[] = [
-  { title: 'STARTED', value: ({ startedAt }) => formatTime(startedAt) },
-  { title: 'ENDED', value: ({ endedAt }) => formatTime(endedAt) },
-  { title: 'TASK', value: ({ taskId }) => taskId, align: 'right' },
-  { title: 'QUEUE', value: ({ queue }) => queue },
-  { title: 'TRY', value: ({ attempt }) => attempt, align: 'right' },
-  { title: 'WORKER', value: ({ workerId }) => workerId },
-  { title: 'OUTCOME', value: ({ outcome }) => outcome ?? 'running' },
-  { title: 'ERROR', value: ({ error, rootCause, headline }) => formatCause(rootCause ?? error, headline) },
-  { title: 'PASSED', value: describeOvertake },
-];
-
 const holdColumns: readonly Column<HeldThread>[] = [
   { title: 'THREAD', value: ({ threadId }) => threadId },
   { title: 'OF QUEUE', value: ({ queue }) => queue },
@@ -89,6 +75,36 @@ const describeForecast = (forecast: FailureForecast): string => {
 const withScopeOption = (command: Command): Command =>
   command.option('-q, --queue <queue>', 'the queue of the thread, if that queue has threadScope "queue"');
 
+const isNotFound = (error: unknown): boolean =>
+  error instanceof SpoolProblem && error.code === 'thread_not_found';
+
+/**
+ * Shows the history of a thread without live tasks, and passes on any other error. The command still fails, because
+ * scripts tell by its exit code, or by the error of `--json`, that a thread has ended.
+ */
+const explainIdle = async (
+  context: CommandContext,
+  id: string,
+  { queue }: ScopeOptions,
+  error: unknown,
+): Promise<never> => {
+  const { client, output } = context;
+  if (output.isJson || !isNotFound(error)) throw error;
+  const history = await client.threads.history(id, { queue, limit: limits.defaultListItems });
+  const hold = await readHold(context, id, { queue });
+  if (entriesOf(history).length === 0 && !hold) {
+    const hint = queue === undefined ? ', or add --queue if its queue has threadScope "queue"' : '';
+    throw new CommandError(
+      `Thread "${id}" has no live tasks and no history. Check its id${hint}.`,
+      exitCodes.refused,
+    );
+  }
+  await output.line(escapeText(`Thread ${id} is idle: it has no live tasks.`));
+  if (hold) await output.line(escapeText(`It has ${describeTerms(hold)}`));
+  await printFirstPage(context, history);
+  throw new ReportedError(exitCodes.refused);
+};
+
 const addListCommands = (threads: Command): void => {
   listCommand(threads, 'list', 'List threads')
     .option('-q, --queue <queue>', 'only threads with tasks in this queue')
@@ -108,18 +124,33 @@ const addListCommands = (threads: Command): void => {
     withContext((context, id: string, options: PagingOptions & ScopeOptions) =>
       printList(context, memberColumns, options, (paging) =>
         context.client.threads.members(id, { queue: options.queue, ...paging }),
-      ),
+      ).catch((error: unknown) => explainIdle(context, id, options, error)),
     ),
   );
-  withScopeOption(
-    listCommand(threads, 'history <id>', 'List the attempts that ran in a thread, newest first'),
-  ).action(
-    withContext((context, id: string, options: PagingOptions & ScopeOptions) =>
-      printList(context, runColumns, options, (paging) =>
-        context.client.threads.history(id, { queue: options.queue, ...paging }),
+};
+
+const addHistory = (threads: Command): void => {
+  const description = 'List or export the attempts, holds and departed tasks of a thread, newest first';
+  const paging = ['limit', 'cursor'];
+  withScopeOption(listCommand(threads, 'history <id>', description))
+    .addOption(
+      new Option('--format <format>', 'export the whole history in this format')
+        .choices(exportFormat.options)
+        .conflicts(paging),
+    )
+    .addOption(
+      new Option(
+        '-o, --output <file>',
+        'export it to this file; by default as csv if the name ends with .csv, otherwise as jsonl',
+      ).conflicts(paging),
+    )
+    .action(
+      withContext((context, id: string, options: HistoryOptions) =>
+        (options.format ?? options.output) === undefined
+          ? printHistory(context, id, options)
+          : exportHistory(context, id, options),
       ),
-    ),
-  );
+    );
 };
 
 interface EndOptions extends ScopeOptions, ConfirmOptions {
@@ -143,8 +174,7 @@ const readHold = (
 ): Promise<ThreadHold | null | undefined> =>
   client.threads.strip(id, { queue }).then(
     ({ hold }) => hold,
-    (error: unknown) =>
-      error instanceof SpoolProblem && error.code === 'thread_not_found' ? null : undefined,
+    (error: unknown) => (isNotFound(error) ? null : undefined),
   );
 
 const describeTerms = ({ heldBy, until, reason }: ThreadHold): string =>
@@ -299,13 +329,16 @@ export const addThreads = (program: Command): void => {
     .alias('thread')
     .description('List, show, hold and release threads');
   addListCommands(threads);
+  addHistory(threads);
   addHoldCommands(threads);
   withScopeOption(
     subcommand(threads, 'show <id>', 'Show a thread with its running task and its next task'),
   ).action(
     withContext(async (context, id: string, { queue }: ScopeOptions) => {
       const { client, output } = context;
-      const thread = await client.threads.get(id, { queue });
+      const thread = await client.threads
+        .get(id, { queue })
+        .catch((error: unknown) => explainIdle(context, id, { queue }, error));
       if (output.isJson) return await output.document(thread);
       const holds = thread.hold?.deadTaskId === undefined ? [] : await readHolds(context, id);
       const hold = holds.find((one) => one.queue === thread.queue) ?? thread.hold;
