@@ -191,7 +191,7 @@ const mayHideOrigin = (history: ThreadHistory, facts: TaskFacts, { holds }: Evid
 };
 
 /** Names threads as the model does. */
-const nameThreadOf =
+export const nameThreadOf =
   (queues: readonly QueueSettings[]): NameThread =>
   (queue, threadId) =>
     queues.some(({ name, threadScope }) => name === queue && threadScope === 'queue')

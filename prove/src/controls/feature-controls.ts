@@ -449,6 +449,16 @@ export const featureControls: readonly Control[] = [
     workload: 'outbox',
   },
   {
+    name: "a deleted task is missing from its thread's history",
+    layers: wrongApi(
+      'core/change/write-events.js',
+      'insertDepartures(sql, departures,',
+      "insertDepartures(sql, departures.filter(({ kind })=>kind !== 'deleted'),",
+    ),
+    reason: /^R35: .* says nothing of task \d+, which is gone/,
+    trouble: 'none',
+  },
+  {
     name: 'an enqueue gets no response',
     layers: wrongApi(
       'features/tasks/tasks.controller.js',

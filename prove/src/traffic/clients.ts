@@ -4,6 +4,7 @@ import {
   deadTask,
   dequeueResponse,
   enqueuedTask,
+  entriesOf,
   exchangeResponse,
   itemRefusal,
   leasedTask,
@@ -16,6 +17,7 @@ import {
   task,
   taskDetail,
   taskSummary,
+  threadHistory,
   type AuditEntry,
   type DeadTask,
   type Join,
@@ -26,6 +28,7 @@ import {
   type TaskDetail,
   type TaskSummary,
 } from '@spool/contracts';
+import type { WholeHistory } from '../checker/thread-history-checks.js';
 import type { OverrideChange } from '@spool/oracle/overrides.js';
 import { z } from 'zod';
 import {
@@ -411,6 +414,8 @@ export const openedJoin = z.object({
 });
 
 const page = pageOf(taskSummary);
+/** The replica of `SPOOL_PROVE_BESIDE` may be of a release without events. */
+const historyPage = threadHistory.partial({ events: true });
 const operationPage = pageOf(operation);
 const operationTaskPage = pageOf(operationTask);
 
@@ -441,6 +446,21 @@ export class ApiReader {
 
   deadTasks(queue: string): Promise<DeadTask[]> {
     return this.all(pageOf(deadTask), '/v1/dead-tasks', { queue });
+  }
+
+  /** The whole history of the thread that an id names in a queue. */
+  async threadHistory(queue: string, threadId: string): Promise<WholeHistory> {
+    let summary: WholeHistory['summary'];
+    const parse = (body: unknown) => {
+      const read = historyPage.parse(body);
+      summary ??= read.summary;
+      return {
+        items: entriesOf({ items: read.items, events: read.events ?? [] }),
+        nextCursor: read.nextCursor,
+      };
+    };
+    const entries = await this.all({ parse }, '/v1/thread-history', { queue, threadId });
+    return { entries, summary };
   }
 
   /** The entries of the audit log about a target, newest first. */

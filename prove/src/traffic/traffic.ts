@@ -1,15 +1,17 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { BurstTraffic, deletedQueue, teamQueues } from './burst-traffic.js';
-import { checkHistory } from '../checker/check-history.js';
+import { checkHistory, nameThreadOf } from '../checker/check-history.js';
 import {
   collectEvidence,
   collectLineage,
   entriesOfOperations,
+  type NameThread,
   type OperationRecord,
   readFinalStates,
 } from '../checker/evidence.js';
 import { checkPromisedLeases } from '../checker/lease-checks.js';
 import { checkDeletedQueue, checkQueues, checkRefusals } from '../checker/queue-checks.js';
+import { checkThreadHistory, collectMembers, type FormerMember } from '../checker/thread-history-checks.js';
 import { ApiReader, RecordingClient } from './clients.js';
 import { countEntries, type Finding, type Item, latenciesOf, nowMs } from '../history.js';
 import type { Installation } from '../installation.js';
@@ -141,6 +143,22 @@ export class Traffic {
   }
 }
 
+const checkThreadHistories = async (
+  reader: ApiReader,
+  members: readonly FormerMember[],
+  nameThread: NameThread,
+): Promise<Finding[]> => {
+  const findings: Finding[] = [];
+  for (const [name, own] of Map.groupBy(members, ({ queue, threadId }) => nameThread(queue, threadId))) {
+    const [first] = own;
+    if (first !== undefined)
+      findings.push(
+        ...checkThreadHistory(name, own, await reader.threadHistory(first.queue, first.threadId)),
+      );
+  }
+  return findings;
+};
+
 /** Checks the history of an installation after its traffic was drained. */
 export const checkTraffic = async (
   installation: Installation,
@@ -177,6 +195,7 @@ export const checkTraffic = async (
       ...checkDeletedQueue(recorder.entries, deletedQueue),
       ...findings,
       ...checkPromisedLeases(entries),
+      ...(await checkThreadHistories(reader, collectMembers(entries, listed), nameThreadOf(queues))),
       ...(await checkSchedules(installation)),
     ],
     latenciesMs: latenciesOf(recorder.entries),
