@@ -5,6 +5,7 @@ import {
   oneStrip,
   pageOf,
   pastOfStrip,
+  type TaskSummary,
   taskSummary,
   threadEventKind,
   threadHistory,
@@ -25,6 +26,7 @@ import {
   setUpReplica,
   TaskCalls,
 } from '@spool/test-bed/support/task-calls.js';
+import { z } from 'zod';
 import { ExpireTasks } from '../../../src/features/tasks/expire-tasks.job.js';
 
 const { spool, here } = setUpReplica();
@@ -44,7 +46,7 @@ const isEnding = (entry) => entry.leftThread === true || entry.outcome === 'comp
 /** The calls of a sequence. A step that finds no task in the right state does nothing. */
 class Sequence {
   /** The tasks of the thread that Spool had after the last step. */
-  tasks = [];
+  tasks: TaskSummary[] = [];
   /** Every task that has been in the thread, with the task whose restart it is. */
   readonly origins = new Map<string, string | undefined>();
   hold = null;
@@ -112,10 +114,7 @@ class Sequence {
   }
 
   async post(path: string, ids: readonly string[]) {
-    if (ids.length > 0)
-      expect(await this.calls.call('POST', path, { ids, reason: this.reason })).toMatchObject({
-        status: 200,
-      });
+    if (ids.length > 0) await this.calls.post(z.unknown(), path, { ids, reason: this.reason });
   }
 
   async operate(action: string, filter, parameters = {}) {
