@@ -112,7 +112,7 @@ export const useRestartWithPayload = (id: string) =>
   );
 
 /** Deletes a dead task, and resolves to the refusal if there is one. */
-export const deleteDeadTask = async (id: string, reason: Reasoned): Promise<ItemRefusal[]> =>
+const deleteDeadTask = async (id: string, reason: Reasoned): Promise<ItemRefusal[]> =>
   (await client.deadTasks.delete([id], reason)).results.filter((one) => one.status !== 'ok');
 
 /** Deletes each task by a call of its own, which the audit log lists under the task. Returns their number and the refusals. */

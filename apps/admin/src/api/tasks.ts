@@ -11,7 +11,6 @@ import {
 } from '@spool/contracts';
 import { queryOptions, useQuery, useQueryClient } from '@tanstack/react-query';
 import { client, idOf, useChange, useRead, type Reasoned } from './client.js';
-import { deleteDeadTask } from './dead-tasks.js';
 import { pageSize, useLiveList } from './live/live-list.js';
 import { payloadClient } from './payload-client.js';
 import { editQuery } from './payload-edit.js';
@@ -135,12 +134,14 @@ export const useTakeBackPreview = (id: string, request: TakeBackRequest) =>
 export const useTakeBack = (id: string) =>
   useChange((request: TakeBackRequest) => client.tasks.takeBack(id, request));
 
-/** Deletes a task in any state. Only the call for dead tasks takes a reason. */
-export const useDeleteTask = (id: string) =>
+/** Deletes a task in any state. Only the calls for several tasks take a reason. */
+export const useDeleteTask = ({ id, state }: Pick<TaskDetail, 'id' | 'state'>) =>
   useChange(async ({ reason }: Reasoned) => {
     if (reason === undefined) return await client.tasks.delete(id);
-    const [refusal] = await deleteDeadTask(id, { reason });
-    if (refusal !== undefined) throw new Error(refusal.detail);
+    const { results } = await (state === 'DEAD'
+      ? client.deadTasks.delete([id], { reason })
+      : client.tasks.deleteBatch([id], { reason }));
+    for (const result of results) if (result.status !== 'ok') throw new Error(result.detail);
   });
 
 /** A search for a text reads many rows, so it is repeated less often. */

@@ -1,20 +1,16 @@
 import { SpoolProblem, type BodyOf } from '@spool/client';
 import {
-  limits,
   type DeathHold,
   type Resolution,
   type routes,
   type TaskSummary,
-  type ThreadHistory,
   type ThreadHold,
   type ThreadMember,
-  type ThreadRun,
   type ThreadStripPage,
   type ThreadStripQuery,
   type ThreadSummary,
 } from '@spool/contracts';
-import { useInfiniteQuery, useQuery, useQueryClient, type InfiniteData } from '@tanstack/react-query';
-import { useMemo } from 'react';
+import { useInfiniteQuery, useQuery, type InfiniteData } from '@tanstack/react-query';
 import { client, idOf, useChange, useRead, type Reasoned } from './client.js';
 import { threadScopes } from './earlier-dead.js';
 import { pageSize, useLiveList } from './live/live-list.js';
@@ -36,7 +32,7 @@ export const keyOfThread = ({ queue, threadId }: Pick<ThreadSummary, 'queue' | '
 
 const membersAndPauses: LiveScope = { changes: ['tasks', 'queues'] };
 /** A hold also says whether its dead task is gone. */
-const membersAndHolds: LiveScope = { changes: ['tasks', 'queues', 'dead-tasks'] };
+export const membersAndHolds: LiveScope = { changes: ['tasks', 'queues', 'dead-tasks'] };
 
 /** Threads, those with the most tasks first. */
 export const useLargestThreads = (filter: ThreadFilter) =>
@@ -205,62 +201,3 @@ export const useThreadDeadTasks = ({ threadId, queue }: ThreadKey, isEnabled: bo
       return dead.toSorted((left, right) => order.indexOf(left.id) - order.indexOf(right.id));
     },
   });
-
-const keyOfRun = ({ taskId, attempt }: ThreadRun): string => `${taskId}/${attempt}`;
-
-/** Puts the current newest runs before the runs that were read earlier. */
-const mergeRuns = (newest: readonly ThreadRun[], earlier: readonly ThreadRun[]): ThreadRun[] => {
-  const known = new Set(newest.map(keyOfRun));
-  return [...newest, ...earlier.filter((run) => run.endedAt !== null && !known.has(keyOfRun(run)))];
-};
-
-type HistoryPages = InfiniteData<ThreadHistory, string | undefined>;
-
-/** A run may be committed this long after its end, so that each read overlaps the one before. */
-const overlapMs = 60_000;
-/** Beyond this number of appended runs the history is read anew. */
-const maxAppendedRuns = 2_000;
-
-/** The time from which runs may be missing; undefined when none is known. */
-const missingFrom = ([latest]: readonly ThreadRun[]): string | undefined =>
-  latest && new Date(Date.parse(latest.endedAt ?? latest.startedAt) - overlapMs).toISOString();
-
-/** The runs of a thread. New ones are appended; older ones are loaded in pages. */
-export const useThreadRuns = ({ threadId, queue }: ThreadKey) => {
-  const queryClient = useQueryClient();
-  const [pagesKey, newestKey] = ['pages', 'now'].map((part) => ['threads', 'history', threadId, queue, part]);
-  const fetchRuns = (
-    query: { cursor?: string | undefined; from?: string | undefined },
-    signal: AbortSignal,
-  ) => client.threads.history(threadId, { queue, limit: limits.listItems, ...query }, { signal });
-  const pages = useInfiniteQuery({
-    queryKey: pagesKey ?? [],
-    queryFn: ({ pageParam, signal }) => fetchRuns({ cursor: pageParam }, signal),
-    initialPageParam: undefined as string | undefined,
-    getNextPageParam: ({ nextCursor }) => nextCursor ?? undefined,
-    staleTime: Infinity,
-    meta: { isLive: false },
-  });
-  const newest = useQuery({
-    queryKey: newestKey ?? [],
-    enabled: pages.data !== undefined,
-    meta: { changes: ['tasks'] },
-    queryFn: async ({ signal }) => {
-      const appended = queryClient.getQueryData<readonly ThreadRun[]>(newestKey ?? []) ?? [];
-      const loaded = queryClient.getQueryData<HistoryPages>(pagesKey ?? [])?.pages[0]?.items ?? [];
-      const { items, nextCursor } = await fetchRuns(
-        { from: missingFrom(mergeRuns(appended, loaded)) },
-        signal,
-      );
-      const runs = mergeRuns(items, appended);
-      if (nextCursor === null && runs.length <= maxAppendedRuns) return runs;
-      await pages.refetch();
-      return [];
-    },
-  });
-  const runs = useMemo(
-    () => mergeRuns(newest.data ?? [], pages.data?.pages.flatMap(({ items }) => items) ?? []),
-    [newest.data, pages.data],
-  );
-  return { pages, runs, lookedBackTo: pages.data?.pages.at(-1)?.lookedBackTo ?? null };
-};

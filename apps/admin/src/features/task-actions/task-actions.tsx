@@ -166,7 +166,7 @@ interface TaskActionsProps extends TaskProps {
 
 const DeleteAction = ({ task, onDeleted }: TaskActionsProps) => {
   const { id, state, holds } = task;
-  const deletion = useDeleteTask(id);
+  const deletion = useDeleteTask(task);
   const reason = useReason();
   return (
     <ConfirmedAction
@@ -177,7 +177,7 @@ const DeleteAction = ({ task, onDeleted }: TaskActionsProps) => {
       confirmLabel="Delete task"
       isBusy={deletion.isPending}
       onConfirm={(close) =>
-        deletion.run(state === 'DEAD' ? reason.members : {}, {
+        deletion.run(reason.members, {
           onSuccess: () => {
             close();
             onDeleted();
@@ -196,7 +196,7 @@ const DeleteAction = ({ task, onDeleted }: TaskActionsProps) => {
       ) : (
         <DeletionWarning tasks={[{ id, holds }]} reason={reason.members} onDropped={onDeleted} />
       )}
-      {state === 'DEAD' && reason.field}
+      {reason.field}
     </ConfirmedAction>
   );
 };

@@ -16,7 +16,16 @@ const done = (id: number, minutes: number) =>
   task(id, 'sync', { state: 'COMPLETED', attempt: 1, scheduledAt: at(minutes), endedAt: at(minutes) });
 const pieces = (change, selectedId?: string) =>
   piecesOf(
-    { ended: [], hasMoreEnded: false, front: null, waiting: [], moreWaiting: 0, hold: null, ...change },
+    {
+      ended: [],
+      gaps: [],
+      hasMoreEnded: false,
+      front: null,
+      waiting: [],
+      moreWaiting: 0,
+      hold: null,
+      ...change,
+    },
     { nowMs, selectedId },
   );
 const texts = (side) =>
@@ -45,6 +54,29 @@ describe('the chips of a strip', () => {
   it('have a label for idle time', () => {
     const ended = [done(1, -130), done(2, -10), done(3, -9)];
     expect(texts(pieces({ ended }).ended)).toEqual(['sync ×2', '2 h idle', 'sync']);
+  });
+
+  it('have each gap in its place, merge only gaps of one cause, and count the gaps without room', () => {
+    const gap = (id: number, reason: string) => ({
+      kind: 'deleted',
+      taskId: String(id),
+      queue: 'orders',
+      type: 'sync',
+      at: at(-3),
+      by: null,
+      reason,
+    });
+    const { ended } = pieces({
+      ended: [done(1, -4), done(5, -2)],
+      gaps: [gap(2, 'a'), gap(3, 'b'), gap(4, 'b')],
+    });
+    expect(ended.map(({ note, count }) => `${count} ${note}`)).toEqual([
+      '1 ',
+      '2 deleted',
+      '1 deleted',
+      '1 ',
+    ]);
+    expect(texts(fit(ended, 'ended', 150))).toEqual(['sync', '… 3 gaps']);
   });
 
   it('are named by queue or by id without a type, and count hidden tasks', () => {

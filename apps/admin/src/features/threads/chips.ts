@@ -1,16 +1,29 @@
 /** A strip draws consecutive equal tasks once, with their count. An expired task is struck through. */
-import { formatCount, type OneStrip, type StripTask, type ThreadStrip } from '@spool/contracts';
+import {
+  counted,
+  formatCount,
+  pastOfStrip,
+  type OneStrip,
+  type StripGap,
+  type StripTask,
+  type ThreadStrip,
+} from '@spool/contracts';
 import { formatDuration, formatRelativeTime, minuteMs, shortenId } from '../../ui/format.js';
 import type { Shorten } from '../../ui/text/short-names.js';
 import type { TaskStatus } from '../tasks/task-status.js';
+import { describeGapCause, describeGapKind, eventStatuses } from './event-text.js';
 
 export type DrawnStrip = ThreadStrip & Pick<OneStrip, 'outside'>;
+
+type NamedTask = Pick<StripTask, 'id' | 'queue' | 'type'>;
 
 /** One task, or equal neighbours. */
 export interface Chip {
   readonly kind: 'chip';
   /** The one of its tasks that is nearest to the front; null for tasks that the operator may not read. */
-  readonly task: StripTask | null;
+  readonly task: NamedTask | null;
+  /** How the task has left the thread, if it is none of the strip's ended tasks. */
+  readonly gap?: StripGap;
   readonly name: string;
   /** The name as it is drawn, if that is shorter. */
   readonly shortName?: string;
@@ -21,9 +34,11 @@ export interface Chip {
 }
 
 /** Idle time, or tasks that are not drawn. */
-interface Label {
+export interface Label {
   readonly kind: 'label';
   readonly text: string;
+  /** Describes those of its tasks that did not complete. */
+  readonly gaps?: string;
   readonly count: number;
 }
 
@@ -55,20 +70,30 @@ export const tasksOf = ({ ended, front, waiting, outside }: DrawnStrip): StripTa
     task === null || 'hidden' in task ? [] : task,
   );
 
+const taskOfGap = ({ taskId, queue, type }: StripGap): NamedTask => ({
+  id: taskId,
+  queue,
+  type: type ?? null,
+});
+
+const namedTasksOf = (strip: DrawnStrip): NamedTask[] => [...tasksOf(strip), ...strip.gaps.map(taskOfGap)];
+
 /** The names that the chips of strips may have. */
 export const namesOf = (strips: readonly DrawnStrip[]): string[] =>
-  strips.flatMap(tasksOf).map(({ type, queue }) => type ?? queue);
+  strips.flatMap(namedTasksOf).map(({ type, queue }) => type ?? queue);
 
 /** A queue tells tasks without a type apart only in a thread that has several queues. */
 const namerOf = (strip: DrawnStrip) => {
-  const hasQueues = new Set(tasksOf(strip).map(({ queue }) => queue)).size > 1;
-  return ({ id, type, queue }: StripTask): string => type ?? (hasQueues ? queue : `#${shortenId(id)}`);
+  const hasQueues = new Set(namedTasksOf(strip).map(({ queue }) => queue)).size > 1;
+  return ({ id, type, queue }: NamedTask): string => type ?? (hasQueues ? queue : `#${shortenId(id)}`);
 };
 
 const statuses: Partial<Record<StripTask['state'], TaskStatus>> = {
   IN_PROGRESS: 'running',
   DEAD: 'dead',
   FORWARDED: 'forwarded',
+  RESTARTED: 'restarted',
+  CANCELLED: 'cancelled',
 };
 
 const expiredNote = 'expired';
@@ -84,6 +109,12 @@ const sideChip = (task: StripTask, name: string, nowMs: number): Chip => {
   if (Date.parse(task.scheduledAt) <= nowMs) return { ...chip, status: 'waiting' };
   // Only the front has a phase of its own. A later task that is not due just shows its time, also before a retry.
   return { ...chip, status: 'scheduled', note: formatRelativeTime(task.scheduledAt, nowMs) };
+};
+
+const gapChip = (gap: StripGap, nameOf: (task: NamedTask) => string): Chip => {
+  const task = taskOfGap(gap);
+  const status = eventStatuses[gap.afterwards === 'restarted' ? 'restarted' : gap.kind];
+  return { kind: 'chip', task, gap, name: nameOf(task), status, note: describeGapKind(gap), count: 1 };
 };
 
 const frontChip = (strip: DrawnStrip, nameOf: (task: StripTask) => string, nowMs: number): Chip | null => {
@@ -108,8 +139,8 @@ const frontChip = (strip: DrawnStrip, nameOf: (task: StripTask) => string, nowMs
 const minIdleMs = 5 * minuteMs;
 
 /** A retry has a new scheduled time, which does not say when the task arrived. */
-const idleBetween = ({ endedAt }: StripTask, next: Member | null, nowMs: number): Label[] => {
-  if (endedAt === undefined || next === null || 'hidden' in next) return [];
+const idleBetween = ({ endedAt }: StripTask, next: Member | StripGap | null, nowMs: number): Label[] => {
+  if (endedAt === undefined || next === null || !('state' in next)) return [];
   if (next.attempt > (next.state === 'ENQUEUED' ? 0 : 1)) return [];
   const idleMs = Math.min(Date.parse(next.scheduledAt), nowMs) - Date.parse(endedAt);
   return idleMs < minIdleMs ? [] : [{ kind: 'label', text: `${formatDuration(idleMs)} idle`, count: 0 }];
@@ -119,7 +150,13 @@ const merge = (pieces: readonly Piece[], selectedId: string | undefined): Piece[
   const mayMerge = (piece: Piece | undefined): piece is Chip =>
     piece?.kind === 'chip' && (piece.task === null || piece.task.id !== selectedId);
   const likeness = (chip: Chip): string =>
-    JSON.stringify([chip.status, chip.isExpired, chip.task?.queue, chip.name]);
+    JSON.stringify([
+      chip.status,
+      chip.isExpired,
+      chip.task?.queue,
+      chip.name,
+      chip.gap && [chip.note, describeGapCause(chip.gap)],
+    ]);
   const merged: Piece[] = [];
   for (const piece of pieces) {
     const last = merged.at(-1);
@@ -137,12 +174,17 @@ export const piecesOf = (strip: DrawnStrip, options: ChipOptions): Pieces => {
   const nameOf = namerOf(strip);
   const chipOf = (task: Member): Chip =>
     'hidden' in task ? hiddenChip : sideChip(task, nameOf(task), nowMs);
-  const ended: Piece[] = strip.ended
-    .flatMap((task, at) => [chipOf(task), ...idleBetween(task, strip.ended[at + 1] ?? strip.front, nowMs)])
+  const past = pastOfStrip(strip);
+  const ended: Piece[] = past
+    .flatMap((one, at) =>
+      'kind' in one
+        ? gapChip(one, nameOf)
+        : [chipOf(one), ...idleBetween(one, past[at + 1] ?? strip.front, nowMs)],
+    )
     .toReversed();
   if (strip.hasMoreEnded) ended.push(earlier);
-  // A task that was cancelled or restarted has no place in the running order.
-  if (outside !== undefined && ['COMPLETED', 'DEAD', 'FORWARDED'].includes(outside.task.state))
+  const isGap = strip.gaps.some(({ taskId }) => taskId === outside?.task.id);
+  if (outside !== undefined && !isGap && !['ENQUEUED', 'IN_PROGRESS'].includes(outside.task.state))
     ended.push(chipOf(outside.task));
   const waiting: Piece[] = strip.waiting.map(chipOf);
   if (outside?.task.state !== 'ENQUEUED') waiting.push(...more(moreWaiting));
@@ -180,6 +222,8 @@ const widthOf = (piece: Piece): number => {
   return widths.chip + (status === 'waiting' ? 0 : widths.icon) + nameWidth + characters * widths.character;
 };
 
+const countOf = (pieces: readonly Piece[]): number => pieces.reduce((sum, { count }) => sum + count, 0);
+
 const withinRoom = (chip: Chip, characters: number, shorten: Shorten): Chip => ({
   ...chip,
   shortName: shorten(
@@ -201,15 +245,29 @@ export const fitNames = (pieces: readonly Piece[], width: number, shorten: Short
     return withinRoom(piece, room / widths.character, shorten);
   });
 
+/** Stands for ended tasks without room. It counts those that did not complete, or the strip would look all green. */
+const earlierOf = (pieces: readonly Piece[]): Label => {
+  const gaps = pieces.filter((piece) => piece.kind === 'chip').filter(({ status }) => status !== 'done');
+  if (gaps.length === 0) return earlier;
+  const lines = gaps.map(({ name, count, status, note, gap }) =>
+    [count > 1 ? `${name} ×${formatCount(count)}` : name, note || status, gap && describeGapCause(gap)]
+      .filter(Boolean)
+      .join(', '),
+  );
+  return { ...earlier, text: `… ${counted(countOf(gaps), 'gap')}`, gaps: lines.join('\n') };
+};
+
 /** Keeps the pieces of a side that fit a width, and at least one chip. A label stands for the rest. */
 export const fit = (pieces: readonly Piece[], side: 'ended' | 'waiting', width: number): readonly Piece[] => {
   const firstChip = pieces.findIndex(({ kind }) => kind === 'chip');
   let used = 0;
   const end = pieces.findIndex((piece, at) => {
     used += widthOf(piece);
-    return at > firstChip && used + (at < pieces.length - 1 ? widths.rest : 0) > width;
+    const rest = pieces.slice(at + 1);
+    const restWidth = Math.max(widths.rest, side === 'ended' ? widthOf(earlierOf(rest)) : 0);
+    return at > firstChip && used + (rest.length > 0 ? restWidth : 0) > width;
   });
   if (end < 0) return pieces;
-  const count = pieces.slice(end).reduce((sum, piece) => sum + piece.count, 0);
-  return [...pieces.slice(0, end), ...(side === 'ended' ? [earlier] : more(count))];
+  const rest = pieces.slice(end);
+  return [...pieces.slice(0, end), ...(side === 'ended' ? [earlierOf(rest)] : more(countOf(rest)))];
 };

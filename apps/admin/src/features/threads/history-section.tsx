@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { useElementSize } from '@mantine/hooks';
-import type { ThreadRun } from '@spool/contracts';
+import { describeHistory, type ThreadRun } from '@spool/contracts';
 import { useRouter } from '@tanstack/react-router';
 import {
   useEffect,
@@ -9,9 +9,10 @@ import {
   useState,
   type KeyboardEvent,
   type PointerEvent,
+  type ReactNode,
   type RefObject,
 } from 'react';
-import { useThreadRuns, type ThreadKey } from '../../api/threads.js';
+import type { ReadHistory } from '../../api/thread-history.js';
 import { withBasePath } from '../../ui/base-path.js';
 import type { TimeSpan } from '../../ui/charts/time-axis.js';
 import {
@@ -486,21 +487,42 @@ const LoadedHistory = ({
   );
 };
 
+const Summary = ({ history: { summary } }: Pick<HistorySectionProps, 'history'>) => (
+  <p className="history-summary">
+    {summary !== undefined && (
+      <>
+        <strong>{describeHistory(summary)}.</strong>{' '}
+        <span className="faint">
+          The history is complete since <AbsoluteTime at={summary.completeSince} />.
+        </span>
+      </>
+    )}
+  </p>
+);
+
 interface HistorySectionProps extends Omit<LoadedHistoryProps, 'runs'> {
-  readonly thread: ThreadKey;
+  readonly history: ReadHistory;
+  readonly aside?: ReactNode;
   /** Whether the thread runs a task or may do so: then its history is not empty, but not read yet. */
   readonly isRunning: boolean;
   /** Whether a handler may have paused the key of the first task. */
   readonly mayLackRuns?: boolean;
 }
 
-/** The runs of a thread on a timeline, on which no two may overlap (R1). */
-export const HistorySection = ({ thread, isRunning, mayLackRuns = false, ...span }: HistorySectionProps) => {
-  const { pages: query, runs, lookedBackTo } = useThreadRuns(thread);
+/** How the tasks of a thread have ended, and its runs on a timeline, on which no two may overlap (R1). */
+export const HistorySection = ({
+  history,
+  aside,
+  isRunning,
+  mayLackRuns = false,
+  ...span
+}: HistorySectionProps) => {
+  const { pages: query, runs, lookedBackTo } = history;
   const isLoaded = query.data !== undefined;
   const isEmpty = isLoaded && runs.length === 0;
   return (
-    <Section title="History">
+    <Section title="History" aside={aside}>
+      <Summary history={history} />
       {!isLoaded && query.error !== null && (
         <ErrorNotice error={query.error} onRetry={() => void query.refetch()} />
       )}

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import type { ThreadStrip } from '@spool/contracts';
+import { counted, type ThreadStrip } from '@spool/contracts';
 import { useMemo, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import { keyOfThread } from '../../api/threads.js';
 import { useKeyCommands } from '../../ui/keys.js';
@@ -38,12 +38,21 @@ const otherNamesOf = (strip: ThreadStrip): string[] =>
 /** The longest name that the narrow column of the fronts holds. */
 const maxNarrowName = 15;
 
+/** A narrow list has no room for the ended tasks, so it counts those that did not complete. */
+const GapCount = ({ strip: { ended, gaps } }: Pick<StripRow, 'strip'>) => {
+  const count =
+    ended.filter(({ state }) => state !== 'COMPLETED').length +
+    gaps.filter(({ kind }) => kind !== 'completed').length;
+  return count > 0 && <span className="strip-gaps">{counted(count, 'gap')}</span>;
+};
+
 /** Nothing is known of a thread that has left the list, so its row keeps only the id. */
 const Row = ({ strip, isGone, shorten }: StripRow & { readonly shorten: Shorten }) => (
   <tr className="strip-row" data-tone={toneOf({ strip, isGone })}>
     <td className={strip.threadId.length > maxWholeId ? 'strip-thread cuts-names' : 'strip-thread'}>
       <ThreadLink threadId={strip.threadId} queue={strip.queue} onKeyDown={enterStrip} />
       {strip.queue !== null && <InQueue queue={strip.queue} />}
+      {!isGone && <GapCount strip={strip} />}
     </td>
     <td className="strip-cell">
       {isGone ? (

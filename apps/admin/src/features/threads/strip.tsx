@@ -24,8 +24,10 @@ import {
   type Chip,
   type ChipOptions,
   type DrawnStrip,
+  type Label,
   type Piece,
 } from './chips.js';
+import { describeGapCause } from './event-text.js';
 import './strip.css';
 
 interface StripProps extends Omit<ChipOptions, 'nowMs'> {
@@ -38,7 +40,7 @@ interface StripProps extends Omit<ChipOptions, 'nowMs'> {
   readonly onSelect?: ((id: string) => void) | undefined;
 }
 
-interface ChipViewProps extends Pick<StripProps, 'selectedId' | 'onSelect'> {
+interface ChipViewProps extends Pick<StripProps, 'strip' | 'selectedId' | 'onSelect'> {
   readonly chip: Chip;
   readonly isFront?: boolean;
   /** The chip that Tab reaches. The arrow keys reach the others. */
@@ -48,8 +50,16 @@ interface ChipViewProps extends Pick<StripProps, 'selectedId' | 'onSelect'> {
   readonly onKeyDown: (event: KeyboardEvent<HTMLElement>) => void;
 }
 
-const ChipView = ({ chip, isFront = false, selectedId, onSelect, tabStopId, ...on }: ChipViewProps) => {
-  const { task, name, shortName = name, status, note, count } = chip;
+const ChipView = ({
+  strip,
+  chip,
+  isFront = false,
+  selectedId,
+  onSelect,
+  tabStopId,
+  ...on
+}: ChipViewProps) => {
+  const { task, gap, name, shortName = name, status, note, count } = chip;
   const content = (
     <>
       {status !== 'waiting' && <StatusIcon status={status} />}
@@ -66,9 +76,8 @@ const ChipView = ({ chip, isFront = false, selectedId, onSelect, tabStopId, ...o
     );
   // Voice control needs the visible text at the beginning of the name.
   const text = [shortName, count > 1 && `×${formatCount(count)}`, note].filter(Boolean).join(' ');
-  const label = showMarks(
-    [text, !isFront && statusLabel(status), shortName !== name && name].filter(Boolean).join(', '),
-  );
+  const state = gap === undefined ? !isFront && statusLabel(status) : describeGapCause(gap);
+  const label = showMarks([text, state, shortName !== name && name].filter(Boolean).join(', '));
   const isSelected = task.id === selectedId;
   const shared = {
     className: 'chip',
@@ -76,6 +85,7 @@ const ChipView = ({ chip, isFront = false, selectedId, onSelect, tabStopId, ...o
     // The router sets `data-status` on the link to the present page.
     'data-state': status,
     'data-expired': chip.isExpired,
+    'data-gap': gap?.kind,
     'data-selected': isSelected,
     'aria-label': label,
     title: `${label} (task ${task.id} in ${task.queue})`,
@@ -84,6 +94,17 @@ const ChipView = ({ chip, isFront = false, selectedId, onSelect, tabStopId, ...o
     onBlur: on.onBlur,
     onKeyDown: on.onKeyDown,
   };
+  // A task that is gone has no page, but the page of its thread tells what happened to it.
+  if (onSelect === undefined && gap?.taskGone === true)
+    return (
+      <Link
+        to="/threads/line"
+        search={{ threadId: strip.threadId, queue: strip.queue ?? undefined, task: task.id }}
+        {...shared}
+      >
+        {content}
+      </Link>
+    );
   return onSelect === undefined ? (
     <Link to="/tasks/$taskId" params={{ taskId: task.id }} {...shared}>
       {content}
@@ -98,6 +119,16 @@ const ChipView = ({ chip, isFront = false, selectedId, onSelect, tabStopId, ...o
 const idOf = (piece: Piece | null): string | undefined =>
   piece?.kind === 'chip' ? piece.task?.id : undefined;
 
+const LabelView = ({ text, gaps }: Label) =>
+  gaps === undefined ? (
+    <span className="strip-label">{text}</span>
+  ) : (
+    <span className="strip-label" data-gaps title={showMarks(gaps)}>
+      {text}
+      <span className="screen-reader-only">: {showMarks(gaps)}</span>
+    </span>
+  );
+
 interface SideProps extends Omit<ChipViewProps, 'chip' | 'isFront'> {
   readonly side: 'ended' | 'waiting';
   readonly pieces: readonly Piece[];
@@ -109,9 +140,7 @@ const Side = ({ side, pieces, ...chip }: SideProps) => (
       piece.kind === 'chip' ? (
         <ChipView key={idOf(piece) ?? `at ${at}`} chip={piece} {...chip} />
       ) : (
-        <span key={`at ${at}`} className="strip-label">
-          {piece.text}
-        </span>
+        <LabelView key={`at ${at}`} {...piece} />
       ),
     )}
   </div>
@@ -186,7 +215,7 @@ export const Strip = ({ strip, isAligned = false, onSelect, selectedId, shorten 
   const waiting = fit(fitNames(sides.waiting, width, short), 'waiting', width);
   const ids = [...ended, front, ...waiting].flatMap((piece) => idOf(piece) ?? []);
   const mainId = [selectedId, idOf(front), ids.at(-1)].find((id) => id !== undefined && ids.includes(id));
-  const chip = { selectedId, onSelect, ...useChipFocus(frame, ids, mainId) };
+  const chip = { strip, selectedId, onSelect, ...useChipFocus(frame, ids, mainId) };
   useChipMotion(frame, `${idOf(front) ?? ''} ${strip.waiting.length + strip.moreWaiting}`);
   useReveal(frame, mainId);
   return (

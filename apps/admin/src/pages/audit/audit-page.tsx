@@ -21,7 +21,7 @@ import {
   auditIssuesOf,
   type AuditSearch,
 } from '../../features/addresses/search.js';
-import { saveFile } from '../../features/changes/csv-export.js';
+import { saveFile } from '../../features/changes/file-export.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { ErrorNotice, FactSkeletons, FilterIssues } from '../../features/reads/query-result.js';

@@ -108,7 +108,11 @@ interface ErrorCellProps {
 }
 
 /** In a table that is too narrow for the column of queues, the queue takes the place of the function. */
-const ErrorCell = ({ task: { error, rootCause, headline, queue }, errorAbove }: ErrorCellProps) => {
+const ErrorCell = ({ task, errorAbove }: ErrorCellProps) => {
+  const { queue, lastFailure } = task;
+  // The error of an expired task says only that it has expired, and not why its attempts failed.
+  const { error, rootCause, headline } =
+    lastFailure === undefined ? task : { ...lastFailure, error: lastFailure };
   const shown = shownHeadline({ error, rootCause, headline });
   const isAbove = comparedTextOf({ error, rootCause, headline }) === errorAbove;
   const type = shown === '' || isAbove ? '' : shortTypeOf((rootCause ?? error).type ?? '');
@@ -117,7 +121,12 @@ const ErrorCell = ({ task: { error, rootCause, headline, queue }, errorAbove }: 
       {isAbove ? (
         <ErrorAbove />
       ) : (
-        <ErrorCause compact error={error} rootCause={rootCause} headline={headline} />
+        <ErrorCause
+          compact
+          error={error}
+          rootCause={rootCause}
+          headline={lastFailure === undefined ? headline : `Expired after: ${shown}`}
+        />
       )}
       <div className="when-narrow dead-origin">
         {type !== '' && <IsolatedText className="untrusted faint" text={type} />} <InQueue queue={queue} />

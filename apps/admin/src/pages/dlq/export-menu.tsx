@@ -13,7 +13,7 @@ import { IconChevronDown } from '@tabler/icons-react';
 import { client, errorOf } from '../../api/client.js';
 import { readWholeList } from '../../api/whole-list.js';
 import { deadTaskQueryOf, type DlqSearch } from '../../features/addresses/search.js';
-import { exportCsv, type CsvColumns } from '../../features/changes/csv-export.js';
+import { exportCsv, type CsvColumns } from '../../features/changes/file-export.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { shortTypeOf, shownHeadline } from '../../features/errors/error-text.js';
 import { rememberExport } from '../../features/search/exports.js';

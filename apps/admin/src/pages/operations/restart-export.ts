@@ -1,6 +1,6 @@
 import type { Operation, OperationOutcome, OperationTask } from '@spool/contracts';
 import { readWholeList } from '../../api/whole-list.js';
-import { exportCsv, type CsvColumns } from '../../features/changes/csv-export.js';
+import { exportCsv, type CsvColumns } from '../../features/changes/file-export.js';
 import { shortTypeOf } from '../../features/errors/error-text.js';
 import { firstOutcomes, presentOutcomeOf } from './task-outcomes.js';
 

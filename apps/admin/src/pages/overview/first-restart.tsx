@@ -1,6 +1,8 @@
 import type { Queue, TaskSummary } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
+import { useThreadHistory } from '../../api/thread-history.js';
+import type { ThreadKey } from '../../api/threads.js';
 import { TaskLink, ThreadLink } from '../../features/addresses/links.js';
 import { RestartButton } from '../../features/task-actions/task-restart.js';
 import { HistorySection } from '../../features/threads/history-section.js';
@@ -8,6 +10,18 @@ import type { TimeSpan } from '../../ui/charts/time-axis.js';
 import { EnqueueSamplesButton } from './sample-threads.js';
 import { failingPayload } from './sample-workers.js';
 import '../../features/threads/thread.css';
+
+const Timeline = ({ thread }: { readonly thread: ThreadKey }) => {
+  const [span, setSpan] = useState<TimeSpan | null>(null);
+  return (
+    <HistorySection
+      history={useThreadHistory(thread)}
+      isRunning={false}
+      selectedSpan={span}
+      onSelectSpan={setSpan}
+    />
+  );
+};
 
 /** The last step: the timeline of the thread whose task died, and the restart of that task. */
 export const FirstRestart = ({
@@ -17,7 +31,6 @@ export const FirstRestart = ({
   readonly queue: Queue;
   readonly samples: readonly TaskSummary[];
 }) => {
-  const [span, setSpan] = useState<TimeSpan | null>(null);
   const died = samples.findLast(({ state }) => state === 'DEAD' || state === 'RESTARTED');
   if (died === undefined || died.threadId === null)
     return (
@@ -39,12 +52,7 @@ export const FirstRestart = ({
         The timeline of <ThreadLink threadId={threadId} queue={queue.name} /> has one bar for each run. The
         bars of a thread never overlap.
       </p>
-      <HistorySection
-        thread={{ threadId, queue: queue.name }}
-        isRunning={false}
-        selectedSpan={span}
-        onSelectSpan={setSpan}
-      />
+      <Timeline thread={{ threadId, queue: queue.name }} />
       {state === 'DEAD' ? (
         <p>
           Task <TaskLink id={id} /> failed its last attempt, so it is dead. Spool keeps it under{' '}

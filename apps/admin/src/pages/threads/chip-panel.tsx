@@ -1,7 +1,15 @@
 import type { ThreadView } from '@spool/client';
-import { limits, type OneStrip, type StripTask, type TaskSummary, type ThreadMember } from '@spool/contracts';
+import {
+  limits,
+  type OneStrip,
+  type StripGap,
+  type StripTask,
+  type TaskSummary,
+  type ThreadMember,
+} from '@spool/contracts';
 import type { LiveList } from '../../api/live/live-list.js';
 import { useExplanation, useTask } from '../../api/tasks.js';
+import type { ReadHistory } from '../../api/thread-history.js';
 import type { MemberRow, ThreadKey } from '../../api/threads.js';
 import { QueueLink, TaskLink, visibleTask } from '../../features/addresses/links.js';
 import { ErrorCause } from '../../features/errors/error-cause.js';
@@ -13,6 +21,7 @@ import { describeExplanation } from '../../features/tasks/explanation.js';
 import { lastErrorOf } from '../../features/tasks/task-error.js';
 import { TaskBadge } from '../../features/tasks/task-status.js';
 import { tasksOf } from '../../features/threads/chips.js';
+import { EntryList } from '../../features/threads/history-list.js';
 import { frontOf, StuckHeadline } from '../../features/threads/strip-status.js';
 import { Strip } from '../../features/threads/strip.js';
 import {
@@ -220,6 +229,8 @@ const FrontError = ({
   );
 };
 
+export const idleText = 'The thread is idle. No task of this thread waits or runs.';
+
 interface FrontProps {
   readonly thread: ThreadKey;
   readonly strip: OneStrip;
@@ -240,7 +251,7 @@ const FrontFacts = ({ thread, strip, live }: FrontProps) => {
       {front === null && strip.front !== null && (
         <p className="state-line">The task at the front is in a queue that you may not read.</p>
       )}
-      {strip.front === null && <p className="state-line">No task of this thread waits or runs.</p>}
+      {strip.front === null && <p className="state-line">{idleText}</p>}
       {front?.lease !== undefined && <LeaseFacts lease={front.lease} />}
       {front?.error !== undefined && front.lease === undefined && (
         <FrontError key={front.id} id={front.id} error={front.error} strip={strip} />
@@ -281,36 +292,58 @@ const OtherFacts = ({
   </PartResult>
 );
 
+/** A gap tells only who made its task leave. The history also tells who has dropped or restarted that task. */
+const GapFacts = ({ gap, history }: { readonly gap: StripGap; readonly history: ReadHistory }) => {
+  const events = history.entries.filter((entry) => 'kind' in entry && entry.taskId === gap.taskId);
+  const hasGap = events.some((event) => 'kind' in event && event.leftThread);
+  const goneIds = gap.taskGone === true ? new Set([...history.goneIds, gap.taskId]) : history.goneIds;
+  return (
+    <>
+      {gap.taskGone === true && <p className="state-line">Spool no longer has task {gap.taskId}.</p>}
+      <EntryList entries={hasGap ? events : [...events, gap]} goneIds={goneIds} />
+    </>
+  );
+};
+
+const gapOf = (strip: OneStrip, selectedId: string | undefined): StripGap | undefined =>
+  strip.gaps.find(({ taskId }) => taskId === selectedId);
+
 const otherThanFront = (strip: OneStrip, selectedId: string | undefined): StripTask | undefined =>
   tasksOf(strip).find(({ id }) => id === selectedId && id !== frontOf(strip)?.id);
 
 /** The task whose error the panel shows, if that task has one. */
 export const idOfPanelError = (strip: OneStrip, selectedId: string | undefined): string | undefined => {
+  if (gapOf(strip, selectedId) !== undefined) return undefined;
   const front = frontOf(strip);
   return otherThanFront(strip, selectedId)?.id ?? (front?.lease === undefined ? front?.id : undefined);
 };
 
 interface StripWithPanelProps extends FrontProps {
+  readonly history: ReadHistory;
   /** Without it, the panel follows the front. */
   readonly selectedId: string | undefined;
   readonly onSelect: (id: string | undefined) => void;
 }
 
 /** The strip of a thread, and the panel of its selected chip. */
-export const StripWithPanel = ({ selectedId, onSelect, ...front }: StripWithPanelProps) => {
+export const StripWithPanel = ({ history, selectedId, onSelect, ...front }: StripWithPanelProps) => {
   const { strip, live } = front;
   const frontId = frontOf(strip)?.id;
   const other = otherThanFront(strip, selectedId);
+  const gap = gapOf(strip, selectedId);
+  const otherId = other?.id ?? gap?.taskId;
   return (
     <div className="thread-strip">
       <Strip
         strip={strip}
-        selectedId={other?.id ?? frontId}
-        onSelect={(id) => onSelect(id === frontId || id === other?.id ? undefined : id)}
+        selectedId={otherId ?? frontId}
+        onSelect={(id) => onSelect(id === frontId || id === otherId ? undefined : id)}
       />
       <section className="chip-panel" aria-label="Selected task">
         {live !== undefined && <RetryThreadAction members={live.members} />}
-        {other === undefined ? <FrontFacts {...front} /> : <OtherFacts task={other} live={live} />}
+        {otherId === undefined && <FrontFacts {...front} />}
+        {other !== undefined && <OtherFacts task={other} live={live} />}
+        {gap !== undefined && <GapFacts gap={gap} history={history} />}
       </section>
     </div>
   );

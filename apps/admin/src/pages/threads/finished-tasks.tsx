@@ -23,9 +23,11 @@ const columns: readonly Column<TaskSummary>[] = [
 
 interface ThreadProps {
   readonly thread: ThreadKey;
+  /** Whether the history shows that the id is right. */
+  readonly hasHistory: boolean;
 }
 
-const KeptTasks = ({ thread, queues }: ThreadProps & { readonly queues: QueueNameList }) => {
+const KeptTasks = ({ thread, hasHistory, queues }: ThreadProps & { readonly queues: QueueNameList }) => {
   const scopes = new Map(queues.items.map(({ name, threadScope }) => [name, threadScope]));
   const scopeOf = (queue = ''): string | null => (scopes.get(queue) === 'queue' ? queue : null);
   const list = useKeptTasks(thread, ({ queue }) => scopeOf(queue) === scopeOf(thread.queue));
@@ -47,15 +49,19 @@ const KeptTasks = ({ thread, queues }: ThreadProps & { readonly queues: QueueNam
         label="Finished tasks of the thread"
         columns={useColumnsWithKey(columns, list.rows, keyOfTask)}
         list={list}
-        emptyText="Spool has no task with this thread id. Check the id, or the retention of the queue."
+        emptyText={
+          hasHistory
+            ? 'Only the history is left of this thread.'
+            : 'Spool has no task with this thread id. Check the id, or the retention of the queue.'
+        }
       />
     </Section>
   );
 };
 
 /** What became of the tasks of a thread that has no members. */
-export const FinishedTasks = ({ thread }: ThreadProps) => (
+export const FinishedTasks = (props: ThreadProps) => (
   <PartResult query={useNamedQueues()} name="Tasks">
-    {(queues) => <KeptTasks thread={thread} queues={queues} />}
+    {(queues) => <KeptTasks {...props} queues={queues} />}
   </PartResult>
 );

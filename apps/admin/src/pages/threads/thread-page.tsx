@@ -1,8 +1,9 @@
 import type { ThreadView } from '@spool/client';
 import { counted, formatFilterPart } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
-import { useMemo, type ReactNode } from 'react';
+import { useMemo, useState, type ReactNode } from 'react';
 import type { LiveList } from '../../api/live/live-list.js';
+import { useThreadHistory, type ReadHistory } from '../../api/thread-history.js';
 import {
   isThreadNotFound,
   useMembers,
@@ -20,14 +21,16 @@ import { LiveTable } from '../../features/reads/live-table.js';
 import { FactSkeletons, PartResult, PartUnknown, QueryResult } from '../../features/reads/query-result.js';
 import { RestartRowButton } from '../../features/task-actions/task-restart.js';
 import { TaskBadge } from '../../features/tasks/task-status.js';
+import { HistoryList } from '../../features/threads/history-list.js';
 import { HistorySection } from '../../features/threads/history-section.js';
 import { threadTaskRows, type ThreadTaskRow } from '../../features/threads/thread-text.js';
 import type { TimeSpan } from '../../ui/charts/time-axis.js';
 import { Page, PageActions, Section } from '../../ui/page/page.js';
 import { actionsColumn, typeColumnOf, type Column } from '../../ui/tables/columns.js';
 import { RelativeTime, useNow } from '../../ui/time/time.js';
-import { idOfPanelError, StripWithPanel, type LiveThread } from './chip-panel.js';
+import { idleText, idOfPanelError, StripWithPanel, type LiveThread } from './chip-panel.js';
 import { FinishedTasks } from './finished-tasks.js';
+import { HistoryExport } from './history-export.js';
 import { HoldAction } from './thread-hold.js';
 import '../../features/threads/thread.css';
 
@@ -123,6 +126,9 @@ const limitKeyOfRow = (row: ThreadTaskRow) => (row.kind === 'hidden' ? undefined
 /** The interval at which the positions of the dead tasks are updated. */
 const updateIntervalMs = 5_000;
 
+/** About as many rows as fill a screen. */
+const manyTasks = 30;
+
 interface ThreadTasksProps {
   readonly thread: ThreadKey;
   readonly members: LiveList<MemberRow>;
@@ -135,12 +141,14 @@ const ThreadTasks = ({
   thread,
   members,
   idOfErrorAbove,
-  view: { deadCount = 0, hold, pinned, queue: scope },
+  view: { deadCount = 0, hold, pinned, size, queue: scope },
 }: ThreadTasksProps) => {
   const { data: dead, error: deadError } = useThreadDeadTasks(thread, deadCount > 0);
   // Rounded up: a restart comes after the members that have just arrived.
   const nowMs = Math.ceil(useNow() / updateIntervalMs) * updateIntervalMs;
   const { rows, hasMore } = members;
+  // The first size decides, because a change would draw the table anew and lose the focus.
+  const [hasMany] = useState(size > manyTasks);
   const holdingId = hold?.deadTaskId;
   const columns = useMemo(() => columnsOf(idOfErrorAbove, holdingId), [idOfErrorAbove, holdingId]);
   const list: LiveList<ThreadTaskRow> = useMemo(
@@ -173,12 +181,15 @@ const ThreadTasks = ({
       }
     >
       {dead === undefined && deadError !== null && <PartUnknown name="Dead tasks" error={deadError} />}
-      <LiveTable
-        label="Tasks of the thread"
-        columns={useColumnsWithKey(columns, list.rows, limitKeyOfRow)}
-        list={list}
-        emptyText="The thread has no waiting or running task."
-      />
+      <div className={hasMany ? 'many-thread-tasks' : undefined}>
+        <LiveTable
+          isFullHeight={hasMany}
+          label="Tasks of the thread"
+          columns={useColumnsWithKey(columns, list.rows, limitKeyOfRow)}
+          list={list}
+          emptyText="The thread has no waiting or running task."
+        />
+      </div>
     </Section>
   );
 };
@@ -193,6 +204,7 @@ interface ThreadDetailsProps extends ThreadProps, Pick<ThreadTasksProps, 'idOfEr
   readonly readAtMs: number;
   readonly threadKey: ThreadKey;
   readonly renderStrip: (live: LiveThread) => ReactNode;
+  readonly history: ReadHistory;
   readonly children: ReactNode;
 }
 
@@ -202,6 +214,7 @@ const ThreadDetails = ({
   threadKey,
   idOfErrorAbove,
   renderStrip,
+  history,
   children,
 }: ThreadDetailsProps) => {
   const members = useMembers(threadKey);
@@ -210,6 +223,7 @@ const ThreadDetails = ({
       {renderStrip({ view: thread, readAtMs, members })}
       {children}
       <ThreadTasks thread={threadKey} members={members} view={thread} idOfErrorAbove={idOfErrorAbove} />
+      {!members.isLoading && <HistoryList history={history} idOfErrorAbove={idOfErrorAbove} />}
     </>
   );
 };
@@ -217,20 +231,27 @@ const ThreadDetails = ({
 interface ThreadStripProps {
   readonly thread: ThreadKey;
   readonly query: ReturnType<typeof useThreadStrip>;
+  readonly history: ReadHistory;
   readonly live: LiveThread | undefined;
 }
 
-const ThreadStripPart = ({ thread, query, live }: ThreadStripProps) => {
+const ThreadStripPart = ({ thread, query, history, live }: ThreadStripProps) => {
   const { task } = route.useSearch();
   const navigate = route.useNavigate();
   const select = (id: string | undefined) =>
     void navigate({ search: (before) => ({ ...before, task: id }), replace: true, resetScroll: false });
-  if (isThreadNotFound(query.error))
-    return live === undefined && <p className="page-text">No task of this thread waits or runs.</p>;
+  if (isThreadNotFound(query.error)) return live === undefined && <p className="page-text">{idleText}</p>;
   return (
     <PartResult name="Running order" query={query}>
       {(strip) => (
-        <StripWithPanel thread={thread} strip={strip} live={live} selectedId={task} onSelect={select} />
+        <StripWithPanel
+          thread={thread}
+          strip={strip}
+          history={history}
+          live={live}
+          selectedId={task}
+          onSelect={select}
+        />
       )}
     </PartResult>
   );
@@ -256,15 +277,11 @@ const parseSpan = (text: string | undefined): TimeSpan | null => {
   return fromMs < toMs ? { fromMs, toMs } : null;
 };
 
-/** One thread: its strip, its history and its tasks. */
-export const ThreadPage = () => {
-  const { threadId, queue, runs, task } = route.useSearch();
+/** The span of the timeline, which the address keeps. */
+const useSelectedSpan = () => {
+  const { runs } = route.useSearch();
   const navigate = route.useNavigate();
-  const threadKey: ThreadKey = { threadId, queue };
-  const query = useThread(threadKey);
-  const strip = useThreadStrip(threadKey);
-  const renderStrip = (live?: LiveThread) => <ThreadStripPart thread={threadKey} query={strip} live={live} />;
-  const selectSpan = (span: TimeSpan | null) =>
+  const onSelectSpan = (span: TimeSpan | null) =>
     void navigate({
       search: (before) => ({
         ...before,
@@ -272,15 +289,29 @@ export const ThreadPage = () => {
       }),
       replace: true,
     });
-  const history = (
+  return { selectedSpan: parseSpan(runs), onSelectSpan };
+};
+
+/** One thread: its strip, its history and its tasks. */
+export const ThreadPage = () => {
+  const { threadId, queue, task } = route.useSearch();
+  const span = useSelectedSpan();
+  const threadKey: ThreadKey = { threadId, queue };
+  const query = useThread(threadKey);
+  const strip = useThreadStrip(threadKey);
+  const history = useThreadHistory(threadKey);
+  const renderStrip = (live?: LiveThread) => (
+    <ThreadStripPart thread={threadKey} query={strip} history={history} live={live} />
+  );
+  const timeline = (
     <HistorySection
       isLastErrorAbove
-      thread={threadKey}
+      history={history}
+      aside={<HistoryExport thread={threadKey} />}
       isRunning={(query.data?.inProgress ?? null) !== null}
       // The pause of a handler always has an end.
       mayLackRuns={strip.data?.obstacle === 'paused' && (strip.data.override?.until ?? null) !== null}
-      selectedSpan={parseSpan(runs)}
-      onSelectSpan={selectSpan}
+      {...span}
     />
   );
   return (
@@ -302,8 +333,11 @@ export const ThreadPage = () => {
       {!strip.isPending && isThreadNotFound(query.error) && (
         <>
           {renderStrip()}
-          <FinishedTasks thread={threadKey} />
-          {history}
+          {timeline}
+          <HistoryList history={history} />
+          {!history.pages.isPending && (
+            <FinishedTasks thread={threadKey} hasHistory={history.entries.length > 0} />
+          )}
         </>
       )}
       {!strip.isPending && !isThreadNotFound(query.error) && (
@@ -316,8 +350,9 @@ export const ThreadPage = () => {
                 threadKey={threadKey}
                 idOfErrorAbove={strip.data && idOfPanelError(strip.data, task)}
                 renderStrip={renderStrip}
+                history={history}
               >
-                {history}
+                {timeline}
               </ThreadDetails>
             </BelowProblems>
           )}

@@ -1,4 +1,4 @@
-/** Saves a list of tasks as a CSV file for people. A toast shows the progress, so the export outlives its page. */
+/** Saves a list as a file. A toast shows the progress, so the export outlives its page. */
 import { Button } from '@mantine/core';
 import { notifications } from '@mantine/notifications';
 import { counted, formatCount, markedCsvLine } from '@spool/contracts';
@@ -9,11 +9,15 @@ import { showFailure, showSuccess } from './toasts.js';
 /** The columns of a file: each heading with the value of its cells. */
 export type CsvColumns<Row> = Readonly<Record<string, (row: Row) => string | number | null | undefined>>;
 
-interface CsvExport<Row> {
+interface FileExport<Row> {
   readonly fileName: string;
   /** Tells apart two exports with the same name of a file. */
   readonly selection?: unknown;
-  readonly columns: CsvColumns<Row>;
+  /** The first line of a CSV file. A file without it has JSON Lines. */
+  readonly csvHeader: string | undefined;
+  readonly lineOf: (row: Row) => string;
+  /** Words a number of rows, such as "3 tasks". */
+  readonly describeCount: (count: number) => string;
   /** Yields the rows page by page. If it throws, nothing is saved. */
   readonly read: (signal: AbortSignal) => AsyncIterable<readonly Row[]>;
   /** The expected number of rows, if it is known. */
@@ -29,11 +33,11 @@ export const saveFile = (name: string, content: Blob): void => {
   URL.revokeObjectURL(url);
 };
 
-const progressOf = (count: number, total: number | undefined, onCancel: () => void) => (
+const progressOf = <Row,>(count: number, { total, describeCount }: FileExport<Row>, onCancel: () => void) => (
   <span className="undo-toast">
     <span>
       Exporting:{' '}
-      {total === undefined ? counted(count, 'task') : `${formatCount(count)} of ${counted(total, 'task')}`}
+      {total === undefined ? describeCount(count) : `${formatCount(count)} of ${describeCount(total)}`}
     </span>
     <Button size="compact-xs" variant="default" onClick={onCancel}>
       Cancel the export
@@ -48,15 +52,15 @@ const running = new Set<string>();
  * Reads all rows, saves the file, and resolves to whether it has. It keeps only the lines of each page, in a blob
  * outside the page's heap.
  */
-export const exportCsv = async <Row,>(request: CsvExport<Row>): Promise<boolean> => {
-  const { fileName, selection, columns, read, total, describeGaps } = request;
+export const exportFile = async <Row,>(request: FileExport<Row>): Promise<boolean> => {
+  const { fileName, selection, csvHeader, lineOf, describeCount, read, describeGaps } = request;
   const key = JSON.stringify([fileName, selection]);
   if (running.has(key)) return false;
   running.add(key);
   const controller = new AbortController();
   const cancel = () => controller.abort();
   const id = notifications.show({
-    message: progressOf(0, total, cancel),
+    message: progressOf(0, request, cancel),
     // An alert would interrupt a screen reader at every page.
     role: 'group',
     'aria-label': `Export of ${fileName}`,
@@ -66,18 +70,20 @@ export const exportCsv = async <Row,>(request: CsvExport<Row>): Promise<boolean>
   });
   announce('The export has begun.');
   // Excel needs the byte order mark to read the file as UTF-8.
-  const parts = [new Blob([`\ufeff${markedCsvLine(Object.keys(columns))}`])];
-  const cells = Object.values(columns);
+  const parts = csvHeader === undefined ? [] : [new Blob([`\ufeff${csvHeader}`])];
   let count = 0;
   try {
     for await (const rows of read(controller.signal)) {
-      parts.push(new Blob([rows.map((row) => markedCsvLine(cells.map((cell) => cell(row)))).join('')]));
+      parts.push(new Blob([rows.map(lineOf).join('')]));
       count += rows.length;
-      notifications.update({ id, message: progressOf(count, total, cancel) });
+      notifications.update({ id, message: progressOf(count, request, cancel) });
     }
     controller.signal.throwIfAborted();
-    saveFile(fileName, new Blob(parts, { type: 'text/csv' }));
-    const saved = `Exported ${counted(count, 'task')}`;
+    saveFile(
+      fileName,
+      new Blob(parts, { type: csvHeader === undefined ? 'application/x-ndjson' : 'text/csv' }),
+    );
+    const saved = `Exported ${describeCount(count)}`;
     const gaps = describeGaps?.(count) ?? null;
     if (gaps === null) showSuccess(`${saved}.`);
     else showFailure(`${saved}, with gaps`, new Error(gaps));
@@ -91,3 +97,16 @@ export const exportCsv = async <Row,>(request: CsvExport<Row>): Promise<boolean>
     running.delete(key);
   }
 };
+
+interface CsvExport<Row> extends Omit<FileExport<Row>, 'csvHeader' | 'lineOf' | 'describeCount'> {
+  readonly columns: CsvColumns<Row>;
+}
+
+/** Saves a list of tasks as a CSV file for people. */
+export const exportCsv = <Row,>({ columns, ...request }: CsvExport<Row>): Promise<boolean> =>
+  exportFile({
+    ...request,
+    csvHeader: markedCsvLine(Object.keys(columns)),
+    lineOf: (row) => markedCsvLine(Object.values(columns).map((cell) => cell(row))),
+    describeCount: (count) => counted(count, 'task'),
+  });
