@@ -114,7 +114,7 @@ it("The commands of the guide on a thread's history print and export it", async 
   await makeClient().tasks.deleteBatch([id], { reason: 'Sent twice' });
   const [commands] = blocksOf('thread-history.md', 'sh', 1);
   expect(await terminal.run(commands)).toMatch(/^0 completed, 1 did not[^]*deleted +Sent twice/);
-  expect(await terminal.run('cat account-27.csv')).toMatch(/at,what,taskId.*\r?\n.*,deleted,.*,Sent twice,/);
+  expect(await terminal.run('cat account-27.csv')).toMatch(/^"at","what".*\r\n.*"deleted".*"Sent twice"/);
 });
 
 describe('The commands of the guide on retries', () => {
