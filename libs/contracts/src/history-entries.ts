@@ -18,12 +18,15 @@ const placeOfEntry = (entry: HistoryEntry): Place =>
   'kind' in entry ? [entry.at, entry.taskId ?? '0'] : [entry.endedAt ?? afterAllTimes, entry.taskId];
 
 /** The attempts and events of a page, newest first. An event comes before the attempt that led to it. */
-export const entriesOf = ({ items, events }: Pick<ThreadHistory, 'items' | 'events'>): HistoryEntry[] =>
+export const entriesOf = ({ items, events = [] }: Pick<ThreadHistory, 'items' | 'events'>): HistoryEntry[] =>
   [...events, ...items].sort((left, right) => oldestFirst(placeOfEntry(right), placeOfEntry(left)));
 
 const placeInStrip = (one: StripTask | StripGap): Place =>
   'kind' in one ? [one.at, one.taskId] : [one.endedAt ?? afterAllTimes, one.id];
 
 /** The ended tasks and the gaps of a strip, oldest first. Only a gap has a `kind`. */
-export const pastOfStrip = ({ ended, gaps }: Pick<ThreadStrip, 'ended' | 'gaps'>): (StripTask | StripGap)[] =>
+export const pastOfStrip = ({
+  ended,
+  gaps = [],
+}: Pick<ThreadStrip, 'ended' | 'gaps'>): (StripTask | StripGap)[] =>
   [...ended, ...gaps].sort((left, right) => oldestFirst(placeInStrip(left), placeInStrip(right)));

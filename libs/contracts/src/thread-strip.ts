@@ -52,6 +52,7 @@ export const threadStrip = z.object({
     .describe('The latest tasks that completed, are dead or were forwarded, oldest first.'),
   gaps: z
     .array(stripGap)
+    .optional()
     .describe(
       'The other tasks that left the thread in the same time, such as cancelled and deleted ones, oldest first.',
     ),

@@ -131,6 +131,7 @@ export const threadHistory = z.object({
   ...pageOf(threadRun).shape,
   events: z
     .array(threadEvent)
+    .optional()
     .describe(
       `What else happened in the time that this page covers, newest first. \`limit\` counts only the attempts, but a page ends early after ${limits.listItems} events.`,
     ),

@@ -83,7 +83,7 @@ export const useThreadHistory = ({ threadId, queue }: ThreadKey) => {
   });
   const merged = useMemo(() => {
     const loaded = pages.data?.pages ?? [];
-    const events = loaded.flatMap((page) => page.events);
+    const events = loaded.flatMap((page) => page.events ?? []);
     const runs = mergeRuns(
       newest.data?.items ?? [],
       loaded.flatMap(({ items }) => items),

@@ -76,7 +76,10 @@ const taskOfGap = ({ taskId, queue, type }: StripGap): NamedTask => ({
   type: type ?? null,
 });
 
-const namedTasksOf = (strip: DrawnStrip): NamedTask[] => [...tasksOf(strip), ...strip.gaps.map(taskOfGap)];
+const namedTasksOf = (strip: DrawnStrip): NamedTask[] => [
+  ...tasksOf(strip),
+  ...(strip.gaps ?? []).map(taskOfGap),
+];
 
 /** The names that the chips of strips may have. */
 export const namesOf = (strips: readonly DrawnStrip[]): string[] =>
@@ -183,7 +186,7 @@ export const piecesOf = (strip: DrawnStrip, options: ChipOptions): Pieces => {
     )
     .toReversed();
   if (strip.hasMoreEnded) ended.push(earlier);
-  const isGap = strip.gaps.some(({ taskId }) => taskId === outside?.task.id);
+  const isGap = strip.gaps?.some(({ taskId }) => taskId === outside?.task.id) === true;
   if (outside !== undefined && !isGap && !['ENQUEUED', 'IN_PROGRESS'].includes(outside.task.state))
     ended.push(chipOf(outside.task));
   const waiting: Piece[] = strip.waiting.map(chipOf);

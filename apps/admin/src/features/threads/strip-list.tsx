@@ -39,7 +39,7 @@ const otherNamesOf = (strip: ThreadStrip): string[] =>
 const maxNarrowName = 15;
 
 /** A narrow list has no room for the ended tasks, so it counts those that did not complete. */
-const GapCount = ({ strip: { ended, gaps } }: Pick<StripRow, 'strip'>) => {
+const GapCount = ({ strip: { ended, gaps = [] } }: Pick<StripRow, 'strip'>) => {
   const count =
     ended.filter(({ state }) => state !== 'COMPLETED').length +
     gaps.filter(({ kind }) => kind !== 'completed').length;

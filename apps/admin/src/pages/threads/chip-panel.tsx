@@ -306,7 +306,7 @@ const GapFacts = ({ gap, history }: { readonly gap: StripGap; readonly history: 
 };
 
 const gapOf = (strip: OneStrip, selectedId: string | undefined): StripGap | undefined =>
-  strip.gaps.find(({ taskId }) => taskId === selectedId);
+  strip.gaps?.find(({ taskId }) => taskId === selectedId);
 
 const otherThanFront = (strip: OneStrip, selectedId: string | undefined): StripTask | undefined =>
   tasksOf(strip).find(({ id }) => id === selectedId && id !== frontOf(strip)?.id);

@@ -162,7 +162,7 @@ const readOutside = async (
   { threadKey, taskId, caller }: { threadKey: string; taskId: string; caller: Caller },
 ): Promise<OneStrip['outside']> => {
   if ([...strip.ended, strip.front, ...strip.waiting].some((task) => idOf(task) === taskId)) return undefined;
-  if (strip.gaps.some((gap) => gap.taskId === taskId)) return undefined;
+  if (strip.gaps?.some((gap) => gap.taskId === taskId) === true) return undefined;
   const task = await readTask(sql, taskId);
   if (task?.threadKey !== threadKey || !coversQueue(caller, task.queue)) return undefined;
   const shown = toStripTask({ ...task, startedAtMs: task.completion?.startedAtMs ?? null }, task.queue);
@@ -245,7 +245,7 @@ export class StripsService {
         strip === undefined || taskId === undefined
           ? undefined
           : await readOutside(sql, strip, { threadKey: key, taskId, caller });
-      if (strip === undefined || (isEmpty(strip) && strip.gaps.length === 0 && outside === undefined))
+      if (strip === undefined || (isEmpty(strip) && strip.gaps?.length === 0 && outside === undefined))
         throw threadNotFound(threadId);
       return { ...strip, outside, checkedAt: isoTime(nowMs) };
     });

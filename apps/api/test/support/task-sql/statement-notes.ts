@@ -213,6 +213,24 @@ export const statementNotes: readonly StatementNote[] = [
     sentence: 'Copies the locked task into the dead letter queue (R6).',
   },
   {
+    name: 'insert-event',
+    file: 'store/threads/task-events.ts',
+    pattern: /^INSERT INTO task_events .* STRAIGHT_JOIN tasks /,
+    sentence: 'Adds the death to the history of the thread (R35).',
+  },
+  {
+    name: 'ensure-event',
+    file: 'store/threads/task-events.ts',
+    pattern: /^INSERT INTO task_events .* STRAIGHT_JOIN dead_tasks /,
+    sentence: 'Adds the death to the history, if an earlier release has not (R35).',
+  },
+  {
+    name: 'insert-restart-event',
+    file: 'store/threads/task-events.ts',
+    pattern: /^INSERT INTO task_events .* STRAIGHT_JOIN task_events /,
+    sentence: 'Links that death to its restart (R35).',
+  },
+  {
     name: 'note-death',
     file: 'store/dead-tasks/error-group-changes.ts',
     pattern: /^INSERT INTO error_group_changes .* d\.died_at, 1,/,

@@ -106,7 +106,7 @@ export const printHistory = async (
   const others: Pick<ThreadHistory, 'events' | 'summary'> = { events: [] };
   const readAndKeep: (...given: Parameters<typeof read>) => Promise<ThreadHistory> = async (paging) => {
     const page = await read(paging);
-    others.events.push(...page.events);
+    others.events?.push(...(page.events ?? []));
     others.summary ??= page.summary;
     return page;
   };
