@@ -324,6 +324,12 @@ const checkUnchangedSince = async (sql: Sql, id: string, previewedAtMs: number):
   throw outdated('/previewedAt', message);
 };
 
+/** Whether a filter selects everything of a thread, at most within a queue and some times. */
+const namesWholeThread = (filter: OperationRecord['filter']): boolean =>
+  Object.entries(filter).every(
+    ([name, value]) => value === undefined || ['threadId', 'queue', 'from', 'to'].includes(name),
+  );
+
 const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext): Promise<Operation> => {
   const { caller } = audit;
   const rivals =
@@ -390,7 +396,7 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
   await markOperationChanged(sql, id);
   if (action === 'erase') await noteErasure(sql, selection.queueIds);
   // A thread can have had holds but no task, and then no step of the erasure would come to it.
-  if (action === 'erase' && covered === 0 && filter.ids === undefined)
+  if (action === 'erase' && covered === 0 && namesWholeThread(filter))
     erasePlacedHolds(sql, selection.threadKeys ?? [], selection);
   await recordCreation(sql, audit, record);
   return await toVisibleResponse(sql, record, caller);

@@ -286,6 +286,13 @@ describe('An erasure', () => {
     await operations.run({ action: 'erase', filter: { threadId } });
     expect(await rowsOf(threadId)).toBe(0);
   });
+
+  it.each(['type', 'tag', 'limitKey'])('of a %s that a thread lacks leaves its holds', async (field) => {
+    const { threadId } = await makeThread(1);
+    await here.command(threadId, 'hold', { reason: 'An audit' });
+    const erasure = await operations.run({ action: 'erase', filter: { threadId, [field]: 'other' } });
+    expect([erasure.total, await kindsOf(threadId)]).toEqual([0, ['held']]);
+  });
 });
 
 describe('The retention of events', () => {
