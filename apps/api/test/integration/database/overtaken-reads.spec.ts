@@ -18,6 +18,7 @@ import type { Database } from '../../../src/database/database.js';
 import type { Sql } from '../../../src/database/pipelined-session.js';
 import { DeadTasksService } from '../../../src/features/dead-tasks/dead-tasks.service.js';
 import { TasksService } from '../../../src/features/tasks/tasks.service.js';
+import { ThreadHistoryService } from '../../../src/features/threads/thread-history.service.js';
 import { ThreadsService } from '../../../src/features/threads/threads.service.js';
 import { Redaction } from '../../../src/http/redaction.js';
 import { Cursors } from '../../../src/shared/cursor.js';
@@ -118,11 +119,9 @@ describe('A read of several tables', () => {
     const { held } = await setUpHeld(threadId);
     const fail = async () => await calls.fail([held]);
     const threads = spool.application.app.get(ThreadsService);
-    const history = await threads.listHistory(
-      { threadId, limit: 50 },
-      everyone,
-      overtaken(/FROM leases l/, fail),
-    );
+    const history = await spool.application.app
+      .get(ThreadHistoryService)
+      .list({ threadId, limit: 50 }, everyone, overtaken(/FROM leases l/, fail));
     expect(history.items.map(({ attempt, outcome }) => [attempt, outcome])).toEqual([[1, null]]);
     const again = await calls.takeOne(held.queue);
     const end = async () => await calls.complete([again]);
