@@ -1,4 +1,5 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
+import { z } from 'zod';
 
 const options = 'ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin';
 
@@ -47,6 +48,50 @@ const markStart = `
   SELECT 0, UNHEX(REPEAT('0', 32)), '2000-01-01', NOW(3) FROM queues LIMIT 1
   ON DUPLICATE KEY UPDATE unrecorded_until = NOW(3)`;
 
+const pageSize = 1_000;
+const copied =
+  'queue_id, thread_key, type, enqueued_at, priority, limit_key, tags, join_id, ended_join, restarted_from';
+const copyFrom = (table: string, facts: string): string => `
+  INSERT IGNORE INTO task_events (id, step, ${copied}, kind, at, actor, successor_id)
+  SELECT id, 0, ${copied}, ${facts} FROM ${table} FORCE INDEX (PRIMARY) WHERE id IN (?) AND thread_key IS NOT NULL`;
+const isLater = (time: string): string =>
+  `(${time} > ? OR (${time} = ? AND id > ?)) ORDER BY ${time}, id LIMIT ${pageSize}`;
+const selectFinished = (state: number): string => `
+  SELECT id, finished_at AS at FROM finished_tasks FORCE INDEX (finished_tasks_by_end)
+  WHERE queue_id = ? AND state = ${state} AND ${isLater('finished_at')}`;
+
+/** The dead, the forwarded and the cancelled tasks, each with the statement that gives them their first event. */
+const endings = [
+  [
+    `SELECT id, died_at AS at FROM dead_tasks FORCE INDEX (dead_tasks_by_queue) WHERE queue_id = ? AND ${isLater('died_at')}`,
+    copyFrom(
+      'dead_tasks',
+      "IF(expiry IS NOT NULL AND error_type = 'EXPIRED', 2, 1), died_at, 'system', NULL",
+    ),
+  ],
+  [selectFinished(3), copyFrom('finished_tasks', "3, finished_at, 'system', successor_id")],
+  [
+    selectFinished(4),
+    copyFrom(
+      'finished_tasks',
+      'IF(superseded_by IS NOT NULL, 6, IF(expiry <= finished_at, 2, 5)), finished_at, NULL, superseded_by',
+    ),
+  ],
+] as const;
+const endedRows = z.array(z.object({ id: z.string(), at: z.date() }));
+
+/** Adds the tasks that have left their threads and are still stored, a page at a time. */
+const addStoredTasks = async (runner: QueryRunner, queueId: number): Promise<void> => {
+  for (const [select, copy] of endings)
+    for (let after: z.infer<typeof endedRows>[number] | undefined = { id: '0', at: new Date(0) }; after;) {
+      const rows = endedRows.parse(
+        await runner.query(select, [queueId, after.at, after.at, BigInt(after.id)]),
+      );
+      if (rows.length > 0) await runner.query(copy, [rows.map(({ id }) => BigInt(id))]);
+      after = rows[pageSize - 1];
+    }
+};
+
 /** Gives each thread a history of its holds, and of the tasks that leave it without completing. */
 export class CreateThreadHistory1764812000000 implements MigrationInterface {
   readonly name = 'CreateThreadHistory1764812000000';
@@ -57,6 +102,10 @@ export class CreateThreadHistory1764812000000 implements MigrationInterface {
     if (!(await runner.hasColumn('shard_blocks', 'unrecorded_until')))
       await runner.query('ALTER TABLE shard_blocks ADD COLUMN unrecorded_until DATETIME(3) NULL');
     await runner.query(markStart);
+    for (const { id } of z
+      .array(z.object({ id: z.number() }))
+      .parse(await runner.query('SELECT id FROM queues')))
+      await addStoredTasks(runner, id);
   }
 
   async down(runner: QueryRunner): Promise<void> {

@@ -3,6 +3,7 @@ import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { takeTurns, type Turn } from '../../scheduler/turns.js';
+import { hourMs } from '../../shared/time.js';
 import { listQueues } from '../../store/queues/queues.js';
 import {
   hasOldEvents,
@@ -10,10 +11,13 @@ import {
   pruneHoldEvents,
   pruneTaskEvents,
   readQueuesWithEvents,
+  settleEvents,
 } from '../../store/retention/old-events.js';
+import { readUnrecordedUntilMs } from '../../store/queues/shard-blocks.js';
 import { readClock } from '../../store/sql/clock.js';
 
 const rowsPerTransaction = 1_000;
+const dayMs = 24 * hourMs;
 
 const findOld = async (sql: Sql): Promise<OldEvents[]> => {
   const queueIds = await readQueuesWithEvents(sql);
@@ -39,9 +43,12 @@ export class PruneEvents implements Job {
   readonly name = 'prune-events';
   readonly intervalMs = 60_000;
 
+  private settledUntilMs = 0;
+
   constructor(private readonly database: Database) {}
 
-  run(): Promise<void> {
+  async run(): Promise<void> {
+    await this.settleAfterEarlierRelease();
     const turnOf =
       (old: OldEvents): Turn =>
       () =>
@@ -51,6 +58,19 @@ export class PruneEvents implements Job {
         });
     const findTurns = async () =>
       new Map((await this.database.read(findOld)).map((old) => [old.queueId, turnOf(old)]));
-    return takeTurns(findTurns, this.intervalMs);
+    await takeTurns(findTurns, this.intervalMs);
+  }
+
+  /** Goes through all events once, if an earlier release has stopped changing tasks within the last day. */
+  private async settleAfterEarlierRelease(): Promise<void> {
+    const [untilMs, nowMs] = await this.database.read((sql) =>
+      Promise.all([readUnrecordedUntilMs(sql), readClock(sql)]),
+    );
+    if (untilMs > nowMs || untilMs <= Math.max(this.settledUntilMs, nowMs - dayMs)) return;
+    for (let next: string | undefined = '0'; next !== undefined;) {
+      const afterId: string = next;
+      next = await this.database.writeWithoutWaking((sql) => settleEvents(sql, afterId, rowsPerTransaction));
+    }
+    this.settledUntilMs = untilMs;
   }
 }

@@ -4,7 +4,8 @@ import { idsOf } from '../../shared/collections.js';
 import { idValues, rowTable } from '../sql/key-lists.js';
 import { lockOldest } from '../sql/pruning.js';
 import { sqlTime } from '../../shared/time.js';
-import { deleteTaskEvents, eventSteps } from '../threads/task-events.js';
+import { finishedState } from '../tasks/finished-tasks.js';
+import { deleteTaskEvents, eventSteps, startRetention } from '../threads/task-events.js';
 
 const selectQueues = `
   SELECT /* scan: one entry per queue */ DISTINCT queue_id FROM task_events FORCE INDEX (task_events_by_age)
@@ -92,4 +93,33 @@ export const hasOldEvents = async (sql: Sql, { queueId, beforeMs }: OldEvents): 
   const values = [queueId, new Date(beforeMs), 1];
   const found = await Promise.all([sql.rows(selectOldTasks, values), sql.rows(selectOldHolds, values)]);
   return found.flat().length > 0;
+};
+
+const isIn = (table: string, further = ''): string =>
+  `(SELECT 1 FROM ${table} t FORCE INDEX (PRIMARY) WHERE t.id = e.id ${further}) IS NOT NULL`;
+const selectUnsettled = `
+  SELECT e.id, ${isIn('tasks')} OR ${isIn('finished_tasks', `AND t.state = ${finishedState.COMPLETED}`)} AS is_back,
+    ${isIn('dead_tasks')} OR ${isIn('finished_tasks')} AS is_stored, e.kept_from
+  FROM task_events e FORCE INDEX (PRIMARY) WHERE e.id > ? AND e.step = ${eventSteps.left} ORDER BY e.id LIMIT ?`;
+
+interface UnsettledRow {
+  readonly id: string;
+  readonly is_back: number | string;
+  readonly is_stored: number | string;
+  readonly kept_from: Date | null;
+}
+
+/**
+ * Corrects the events of up to `limit` tasks after `afterId`, for what a release without events has done to them. It
+ * starts the retention of deleted tasks, and forgets the cancellation of restored ones. Returns the last id of a full page.
+ */
+export const settleEvents = async (sql: Sql, afterId: string, limit: number): Promise<string | undefined> => {
+  const rows = await sql.rows<UnsettledRow>(selectUnsettled, [BigInt(afterId), limit]);
+  const back = rows.filter((row) => Number(row.is_back) === 1);
+  const gone = rows.filter(
+    (row) => Number(row.is_back) + Number(row.is_stored) === 0 && row.kept_from === null,
+  );
+  if (gone.length > 0) startRetention(sql, idsOf(gone), null);
+  deleteTaskEvents(sql, idsOf(back));
+  return rows[limit - 1]?.id;
 };

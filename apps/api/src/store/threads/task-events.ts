@@ -53,7 +53,7 @@ const insertFirst = `
 const copyLive = `${insertFirst}, j.kind, ?, ?, ?,
     IF(j.kind = ${eventKinds.superseded}, ${supersederOfEnded}, j.successor), IF(j.stays, NULL, ?)
   FROM ${rowTable({ id: 'BIGINT', kind: 'INT', successor: 'BIGINT', stays: 'INT' })} j
-  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id WHERE t.thread_key IS NOT NULL
   ON DUPLICATE KEY UPDATE ${replacing}`;
 
 /** Adds the first event of an ended task that has none: it has completed, or it ended under an earlier release. */

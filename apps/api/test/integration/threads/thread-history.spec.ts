@@ -13,6 +13,8 @@ import {
   setUpReplica,
   TaskCalls,
 } from '@spool/test-bed/support/task-calls.js';
+import { connectDataSource } from '../../../src/database/data-source.js';
+import { CreateThreadHistory1764812000000 } from '../../../src/database/migrations/1764812000000-create-thread-history.js';
 import { PruneEvents } from '../../../src/features/retention/prune-events.job.js';
 import { PruneFinished } from '../../../src/features/retention/prune.job.js';
 import { newHolder, takeFreeBlock } from '../../../src/store/queues/shard-blocks.js';
@@ -311,6 +313,28 @@ describe('The retention of events', () => {
     expect(await eventsOf(threadId)).toMatchObject([{ kind: 'held' }, { kind: 'cancelled', taskGone: true }]);
     await here.putQueue(queue, { retention: { completedMs: 0 } });
     await until('the end of the events', () => prune().then(async () => (await rowsOf(threadId)) === 0));
+  });
+
+  it('makes up for what an earlier release has deleted, restored or left without an event', async () => {
+    const { queue, threadId, ids, die } = await makeThread(4, { retention: { completedMs: 0 } });
+    await die();
+    await die();
+    await operations.run({ action: 'cancel', filter: { ids: [ids[2]] } });
+    await byHand(spool, 'DELETE FROM task_events WHERE id IN (?)', [ids]);
+    const migrator = await connectDataSource({ url: spool.databaseUrl, poolSize: 1 });
+    await new CreateThreadHistory1764812000000()
+      .up(migrator.createQueryRunner())
+      .finally(() => migrator.destroy());
+    expect(await eventsOf(threadId)).toMatchObject([
+      { kind: 'died' },
+      { kind: 'died' },
+      { kind: 'cancelled', by: null },
+    ]);
+    await here.deleteDead([ids[0]]);
+    await byHand(spool, 'UPDATE task_events SET kept_from = NULL WHERE id = ?', [ids[0]]);
+    await byHand(spool, 'UPDATE task_events SET id = ? WHERE id = ?', [ids[3], ids[2]]);
+    await until('the correction', () => prune().then(async () => (await rowsOf(threadId)) === 1));
+    expect(await eventsOf(threadId)).toMatchObject([{ taskId: ids[1], queue }]);
   });
 
   it('lasts as long as a dead task, and ends with its queue', async () => {
