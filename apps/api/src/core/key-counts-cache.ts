@@ -42,42 +42,38 @@ export class KeyCountsCache {
   async of(queues: readonly QueueRecord[]): Promise<Map<number, SharedKeyCounts>> {
     const ids = queues.flatMap(({ id, mayHaveLanes }) => (mayHaveLanes ? id : []));
     const stale = ids.filter((id) => !this.entries.has(id));
-    if (stale.length > 0) this.count(stale);
+    if (stale.length > 0) void this.count(stale);
     const shared = ids.flatMap(
       (id) => this.entries.get(id)?.counts.then((counts) => [id, counts] as const) ?? [],
     );
     return new Map(await Promise.all(shared));
   }
 
-  private count(ids: readonly number[]): void {
+  private async count(ids: readonly number[]): Promise<void> {
     const started = ids.map((id) => {
       const { promise: counts, resolve, reject } = Promise.withResolvers<SharedKeyCounts>();
       const entry: Entry = { counts, costMs: 0 };
       this.entries.set(id, entry);
       return { id, entry, resolve, reject };
     });
-    this.database
-      .readSnapshot((sql) =>
+    try {
+      const reads = await this.database.readSnapshot((sql) =>
         Promise.all(
           started.map(async (one) => ({ one, ...(await timeOnServer(sql, () => countByKey(sql, one.id))) })),
         ),
-      )
-      .then(
-        (reads) => {
-          for (const { one, tookMs } of reads) one.entry.costMs = Math.max(0, tookMs);
-          const costsMs = Array.from(this.entries.values(), ({ costMs }) => costMs);
-          for (const { one, result, nowMs } of reads) {
-            const shareMs = Math.max(shortestShareMs, shareMsOf(one.entry.costMs, costsMs));
-            setTimeout(() => this.entries.delete(one.id), shareMs).unref();
-            one.resolve({ ...result, countedAtMs: nowMs });
-          }
-        },
-        (error: unknown) => {
-          for (const { id, reject } of started) {
-            this.entries.delete(id);
-            reject(error);
-          }
-        },
       );
+      for (const { one, tookMs } of reads) one.entry.costMs = Math.max(0, tookMs);
+      const costsMs = Array.from(this.entries.values(), ({ costMs }) => costMs);
+      for (const { one, result, nowMs } of reads) {
+        const shareMs = Math.max(shortestShareMs, shareMsOf(one.entry.costMs, costsMs));
+        setTimeout(() => this.entries.delete(one.id), shareMs).unref();
+        one.resolve({ ...result, countedAtMs: nowMs });
+      }
+    } catch (error) {
+      for (const { id, reject } of started) {
+        this.entries.delete(id);
+        reject(error);
+      }
+    }
   }
 }
