@@ -7,16 +7,22 @@ import type { Sql } from './database/pipelined-session.js';
 import { underMigrationLock } from './database/prepare-database.js';
 import { migrateDown, migrateUp } from './database/run-migrations.js';
 import { namingUnfitServer } from './database/server/probes.js';
-import { readSchema, type Schema } from './database/server/schema.js';
+import {
+  finishDelaySeconds,
+  finishUpgrade,
+  isUpgradeFinished,
+  readSchema,
+  type Schema,
+} from './database/server/schema.js';
 import { messageOf } from './shared/error-message.js';
 
 /**
- * `node dist/migrate.js status | up | down [--dry-run]`: lists the migrations of the database of DATABASE_URL, runs those
- * that are missing, or reverts the newest one. The exit code is 0 when the schema matches this version, 1 when it does
+ * `node dist/migrate.js status | up | finish | down [--dry-run]`: lists the migrations of the database of DATABASE_URL, runs those
+ * that are missing, finishes an upgrade, or reverts the newest migration. The exit code is 0 when the schema matches this version, 1 when it does
  * not, and 2 when the command failed.
  */
 const exitCodes = { matches: 0, differs: 1, failed: 2 } as const;
-const usage = 'Usage: spool migrate status | up | down [--dry-run]';
+const usage = 'Usage: spool migrate status | up | finish | down [--dry-run]';
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -52,11 +58,15 @@ const up = async (server: DatabaseServer, isDry: boolean): Promise<void> => {
 
 /** Returns the newest migration. Throws if it cannot be reverted. */
 const readRevertible = async (sql: Sql): Promise<string> => {
-  const { applied, newer } = await readSchema(sql);
+  const { applied, missing, newer } = await readSchema(sql);
   const newest = applied.at(-1);
   if (newer.length > 0)
     throw new ConfigError(
       `A newer version of Spool added these migrations. Use that version to revert them first: ${newer.join(', ')}.`,
+    );
+  if (missing.length === 0 && (await isUpgradeFinished(sql)))
+    throw new ConfigError(
+      'This database can have payloads that 0.13.0 cannot read, so no migration can be reverted. To go back, restore a backup.',
     );
   if (
     newest === undefined ||
@@ -83,6 +93,23 @@ const down = async (server: DatabaseServer, isDry: boolean): Promise<void> => {
   );
 };
 
+const finish = (server: DatabaseServer, isDry: boolean): Promise<void> =>
+  underMigrationLock(
+    server,
+    async (dataSource) => {
+      const database = new Database(dataSource);
+      if ((await database.read(readSchema)).missing.length > 0)
+        throw new ConfigError('Migrations are missing. First run: spool migrate up');
+      if (await database.read(isUpgradeFinished)) return printAside('The upgrade is already finished.');
+      if (isDry) return print('would finish the upgrade, and stop every replica of 0.13.0');
+      await database.read((sql) => sql.rows(finishUpgrade(finishDelaySeconds)));
+      printAside(
+        `The upgrade is finished. In ${finishDelaySeconds / 60} minutes, Spool begins to write large payloads only once.`,
+      );
+    },
+    log,
+  );
+
 const run = async ([command, ...options]: readonly string[]): Promise<number> => {
   const isDry = options.includes('--dry-run');
   if (options.some((option) => option !== '--dry-run')) throw new ConfigError(usage);
@@ -93,6 +120,9 @@ const run = async ([command, ...options]: readonly string[]): Promise<number> =>
     case 'up':
       await up(server, isDry);
       break;
+    case 'finish':
+      await finish(server, isDry);
+      break;
     case 'down':
       await down(server, isDry);
       break;
@@ -101,6 +131,11 @@ const run = async ([command, ...options]: readonly string[]): Promise<number> =>
   }
   const schema = await readSchemaAt(server);
   printSchema(schema);
+  if (
+    schema.missing.length === 0 &&
+    !(await withDatabase(server, (database) => database.read(isUpgradeFinished)))
+  )
+    printAside('When you no longer need to go back to 0.13.0, finish the upgrade with: spool migrate finish');
   return schema.missing.length > 0 || schema.isTooNew ? exitCodes.differs : exitCodes.matches;
 };
 

@@ -79,6 +79,8 @@ export const limits = {
   errorTypeCharacters: 200,
   /** The keys and the holders of slots that a response names. */
   namedInUse: 10,
+  /** A larger payload is stored apart from its task. */
+  inlinePayloadBytes: 1_000,
   /** The live tasks of a queue, and likewise its dead tasks, that are counted by limit key. */
   countedByKey: 500_000,
   /** With more live and dead tasks, callers share the counts behind a queue's backlog. */

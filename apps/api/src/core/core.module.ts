@@ -4,11 +4,12 @@ import { type AbstractHttpAdapter, HttpAdapterHost } from '@nestjs/core';
 import { type Config, CONFIG } from '../config/config.js';
 import { Database } from '../database/database.js';
 import { DatabaseModule } from '../database/database.module.js';
-import { readCursorKey } from '../database/server/schema.js';
+import { readCursorKey, storesPayloadsApart } from '../database/server/schema.js';
 import { AddressGuard } from '../outbound/address-guard.js';
 import { Cursors } from '../shared/cursor.js';
 import { Keyring } from '../shared/keyring.js';
 import { WorkersSeen } from '../store/leases/workers.js';
+import { endWithoutPayload } from './change/missing-payloads.js';
 import { LongPollQueues } from './long-poll/long-poll-queues.js';
 import { RefusedLeases } from './claim/refused-leases.js';
 import { WorkerCalls } from './claim/worker-calls.js';
@@ -56,7 +57,13 @@ const providers: Provider[] = [
   {
     provide: TaskTransactions,
     inject: [Database, Notifier, QueueStatsRecorder, CounterShards],
-    useFactory: (...parts: ConstructorParameters<typeof TaskTransactions>) => new TaskTransactions(...parts),
+    useFactory: async (...parts: ConstructorParameters<typeof TaskTransactions>) => {
+      const transactions = new TaskTransactions(...parts);
+      transactions.cache.storesPayloadsApart = await parts[0].read(storesPayloadsApart);
+      transactions.onPayloadMissing = (ids) =>
+        transactions.run({ kind: 'repair' }, (transaction) => endWithoutPayload(transaction, ids));
+      return transactions;
+    },
   },
 ];
 

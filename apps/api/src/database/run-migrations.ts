@@ -9,6 +9,7 @@ import { createBaseline } from './migrations/oceanbase-baseline.js';
 import { findRunningChange, findUnfinishedIndex } from './server/migration-obstacles.js';
 import type { Query } from './server/process-list.js';
 import { type MigrationContext, OnlineStatements } from './server/online-statements.js';
+import { finishUpgrade } from './server/schema.js';
 import { prepareSession } from './server/settings.js';
 
 const unobserved: MigrationContext = { log: silentLog };
@@ -107,6 +108,7 @@ const runStep = async (title: string, log: MigrationLog, step: () => Promise<unk
 export const migrateUp = (dataSource: DataSource, context = unobserved): Promise<void> =>
   withSession(dataSource, context, async (session) => {
     const { executor, runner, log } = session;
+    const isNew = (await executor.getExecutedMigrations()).length === 0;
     if (serverTypeOf(dataSource).kind === 'oceanbase') await createBaseline(runner);
     const pending = await executor.getPendingMigrations();
     if (pending.length > 0) await awaitEarlierChange(session);
@@ -114,6 +116,8 @@ export const migrateUp = (dataSource: DataSource, context = unobserved): Promise
       await runStep(`Running the migration ${migration.name}`, log, () =>
         executor.executeMigration(migration),
       );
+    // No earlier release has served from a new database. A restore may have run only the migrations of its backup.
+    if (isNew && (await runner.hasTable('payloads'))) await runner.query(finishUpgrade(0));
   });
 
 /** Reverts the newest migration; the data of its tables is lost. */

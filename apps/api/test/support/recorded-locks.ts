@@ -31,6 +31,7 @@ const unorderedTables: Readonly<Record<string, string>> = {
   failed_attempts: 'the lock of the task guards the row',
   hold_events: 'the lock of the thread guards the row, and a pruning skips locked rows',
   join_tasks: 'each row is new, or its join has ended',
+  payloads: 'the lock of the task guards the row',
   task_events: 'the lock of the task guards the row, and a pruning skips locked rows',
   task_logs: 'the lock of the task guards the row',
   thread_holds: 'the lock of the thread guards the row, or that of a queue without live tasks',

@@ -83,6 +83,14 @@ interface MigrateOptions extends ConfirmOptions {
   readonly dryRun?: true;
 }
 
+const migrateQuestions = new Map([
+  ['down', 'Revert the newest migration, and delete the data in the tables and columns that it added?'],
+  [
+    'finish',
+    'Finish the upgrade? Replicas of 0.13.0 then stop, and you can go back to that release only with a backup.',
+  ],
+]);
+
 /** `spool server`, `spool check`, `spool backup`, `spool restore`, `spool migrate`, `spool reset-admin`, `spool demo` */
 export const addService = (program: Program): void => {
   const { terminal } = program;
@@ -106,17 +114,15 @@ export const addService = (program: Program): void => {
   subcommand(
     program,
     'migrate <step>',
-    'Apply the missing migrations (up), revert the newest migration (down), or list the state of the schema (status)',
+    'Apply the missing migrations (up), finish an upgrade (finish), revert the newest migration (down), or list the state of the schema (status)',
   )
-    .usage('up | down | status [options]')
+    .usage('up | finish | down | status [options]')
     .option('--dry-run', 'print the steps without running them')
-    .option('-y, --yes', 'with down: do not ask for confirmation')
+    .option('-y, --yes', 'with finish or down: do not ask for confirmation')
     .action(async (step: string, given: MigrateOptions) => {
-      if (step === 'down' && given.dryRun !== true)
-        await new Output(terminal, false).confirm(
-          'Revert the newest migration, and delete the data in the tables and columns that it added?',
-          given,
-        );
+      const question = migrateQuestions.get(step);
+      if (question !== undefined && given.dryRun !== true)
+        await new Output(terminal, false).confirm(question, given);
       await maintain('migrate', step, ...(given.dryRun === true ? ['--dry-run'] : []));
     });
   subcommand(

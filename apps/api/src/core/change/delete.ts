@@ -2,14 +2,13 @@ import { TransactionConflict } from '../../database/database-error.js';
 import { idsOf } from '../../shared/collections.js';
 import { type DeadTaskRecord, deleteDead, lockDead, readDead } from '../../store/dead-tasks/dead-tasks.js';
 import { noteUnquotes } from '../../store/dead-tasks/error-group-changes.js';
-import { deleteFailedAttempts } from '../../store/tasks/failed-attempts.js';
 import {
   deleteFinished,
   type FinishedRecord,
   lockFinished,
   readFinished,
 } from '../../store/tasks/finished-tasks.js';
-import { deleteTags } from '../../store/tasks/task-tags.js';
+import { deleteRemains } from '../../store/tasks/task-remains.js';
 import { locateTasks } from '../../store/tasks/tasks.js';
 import { insertDeletions, memberIdsOf, type TaskEvent } from '../../store/threads/task-events.js';
 import { loadLockedTasks, type LockedTasks } from './locked-tasks.js';
@@ -84,8 +83,7 @@ export const deleteLocked = async (
     sql,
     ended.filter(({ id }) => finished.get(id)?.state === 'RESTARTED'),
   );
-  deleteFailedAttempts(sql, [...deadIds, ...finishedIds]);
-  deleteTags(sql, ended);
+  deleteRemains(sql, ended);
   countDeletedDead(
     transaction,
     deadIds.flatMap((id) => dead.get(id) ?? []),
@@ -108,8 +106,7 @@ export const deleteDeadTasks = async (
   insertDeletions(sql, 'dead_tasks', memberIdsOf(dead), event);
   await noteDeleted(transaction, dead);
   await deleteDead(sql, ids);
-  deleteFailedAttempts(sql, ids);
-  deleteTags(sql, dead);
+  deleteRemains(sql, dead);
   countDeletedDead(transaction, dead);
 };
 

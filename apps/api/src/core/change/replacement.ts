@@ -11,12 +11,12 @@ import { lockFinished } from '../../store/tasks/finished-tasks.js';
 import { findRunnable, type RunnableTask, type SupersededTask } from '../../store/tasks/superseded-tasks.js';
 import type { TaskInsert } from '../../store/tasks/task-inserts.js';
 import type { TaskTable } from '../../store/tasks/task-views.js';
-import { updatePayloads } from '../../store/tasks/tasks.js';
 import { lockOrCreateThreads, type ThreadIdentity } from '../../store/threads/threads.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks } from './change-tasks.js';
 import { digestOf, isSameWork, requireSameWork } from './dedup-conflicts.js';
 import { type LockedTask, type LockedTasks, lockLocated, type Outcome } from './locked-tasks.js';
+import { updatePayloads } from '../../store/tasks/payloads.js';
 import { cancellationOf } from './changes.js';
 import { type Place, vacatePlaces } from './vacated-places.js';
 
@@ -180,8 +180,13 @@ const writeReplacements = async (
   locked: LockedTasks,
   { replaced, superseded }: Replacements,
 ): Promise<void> => {
-  const payloads = replaced.map(({ id, task: { payload }, newKey }) => ({ id, payload, newKey }));
-  await updatePayloads(transaction.sql, payloads);
+  const payloads = replaced.map(({ id, task: { payload }, newKey }) => ({
+    id,
+    payload,
+    newKey,
+    oldBytes: locked.tasks.get(id)?.payloadBytes ?? 0,
+  }));
+  await updatePayloads(transaction.sql, payloads, transaction.cache.storesPayloadsApart);
   const expiries = replaced
     .map(({ id, task, queue, scheduledAtMs }) => {
       const terms = { expiresAtMs: task.expiresAt ?? null, ttlMs: task.ttlMs ?? queue.configuration.ttlMs };

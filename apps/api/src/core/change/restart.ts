@@ -8,7 +8,6 @@ import {
   deleteDead,
   lockDead,
   readDead,
-  readDeadPayloads,
   readDeadQueueIds,
 } from '../../store/dead-tasks/dead-tasks.js';
 import {
@@ -23,6 +22,7 @@ import { readFirstTokens } from '../../store/dead-tasks/first-runs.js';
 import { keepJoinsOpen } from '../../store/joins/joins.js';
 import { type CoveredTask, storeUndone } from '../../store/operations/operation-tasks.js';
 import { lockQueuesShared, type QueueRecord } from '../../store/queues/queues.js';
+import { readDeadPayloads } from '../../store/tasks/payloads.js';
 import { markRestarted } from '../../store/tasks/superseded-tasks.js';
 import { idempotencyKeyOf } from '../../store/tasks/task-attributes.js';
 import { knownIds } from '../../store/tasks/task-inserts.js';
@@ -116,7 +116,7 @@ export const restartDead = async (
     ...row,
     ...edited,
   }));
-  const ids = await insertCopies(sql, copies, readDeadPayloads);
+  const ids = await insertCopies(transaction, copies, readDeadPayloads);
   passMarks(sql, dead, placement, ids);
   await joinThreads(transaction, placement, knownIds(ids));
   const restarted = copies.map(({ sourceId: id, scheduledAtMs }, index) => ({

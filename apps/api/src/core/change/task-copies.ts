@@ -2,6 +2,7 @@ import { batchesWithin } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { isSameJson } from '../../shared/exact-json.js';
 import { insertTaskRows, type TaskInsert } from '../../store/tasks/task-inserts.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
 
 /** A task to insert, with its payload copied from another task. */
 export interface TaskCopy extends Omit<TaskInsert, 'payload'> {
@@ -28,7 +29,7 @@ const rowOf = ({ payload, ...copy }: Omit<TaskCopy, 'sourceId'>, ofSource: strin
  * and is called for a few megabytes at a time.
  */
 export const insertCopies = async (
-  sql: Sql,
+  { sql, cache }: TaskTransaction,
   copies: readonly TaskCopy[],
   readPayloads: (sql: Sql, ids: readonly string[]) => Promise<Map<string, string>>,
 ): Promise<string[]> => {
@@ -39,7 +40,7 @@ export const insertCopies = async (
       batch.map(({ sourceId }) => sourceId),
     );
     const rows = batch.map(({ sourceId, ...copy }) => rowOf(copy, payloads.get(sourceId) ?? 'null'));
-    ids.push(...(await insertTaskRows(sql, rows)));
+    ids.push(...(await insertTaskRows(sql, rows, cache.storesPayloadsApart)));
   }
   return ids;
 };

@@ -11,15 +11,15 @@ import {
 import { idempotencyKeyOf } from '../../store/tasks/task-attributes.js';
 import { insertDead } from '../../store/dead-tasks/dead-tasks.js';
 import { deleteChecks } from '../../store/tasks/expiry-checks.js';
-import { deleteFailedAttempts, insertFailedAttempts } from '../../store/tasks/failed-attempts.js';
+import { insertFailedAttempts } from '../../store/tasks/failed-attempts.js';
 import {
   type FinishedInsert,
   insertCompletedWithoutResult,
   insertFinished,
 } from '../../store/tasks/finished-tasks.js';
 import { storeLapses } from '../../store/claim/suspects.js';
-import { deleteTags } from '../../store/tasks/task-tags.js';
-import { readPayloads } from '../../store/tasks/tasks.js';
+import { readPayloads } from '../../store/tasks/payloads.js';
+import { deleteRemains } from '../../store/tasks/task-remains.js';
 import type { LockedTask, LockedTasks } from './locked-tasks.js';
 import {
   type ChangeTo,
@@ -73,7 +73,13 @@ const forwardDead = async (work: Work, deaths: readonly ChangeTo<'dead'>[]): Pro
     transaction.stats.add(queueId, 'enqueued');
     transaction.ready.add(queueId, type, rankOf(attributes.priority, locked.nowMs));
   }
-  const newIds = await insertCopies(transaction.sql, copies, readPayloads);
+  // If a payload is missing, so is that of the copy, which then dies in its own queue.
+  const newIds = await insertCopies(
+    transaction,
+    copies,
+    async (sql, ids) =>
+      new Map((await readPayloads(sql, 'tasks', ids)).map(({ id, payload }) => [id, payload ?? ''])),
+  );
   await insertFinished(
     transaction.sql,
     deaths.map((death, index) => ({
@@ -187,7 +193,7 @@ export const keepAwaited = async ({ transaction, locked, changes }: Work): Promi
 
 /**
  * Deletes the scheduled expiry checks of tasks that have ended. If no record of a task is kept, this also deletes its
- * failed attempts and tags.
+ * failed attempts, tags and payload.
  */
 export const deleteEnded = ({ transaction, locked, changes }: Work): void => {
   const ended = changes.filter(isFinal);
@@ -196,8 +202,7 @@ export const deleteEnded = ({ transaction, locked, changes }: Work): void => {
   deleteChecks(transaction.sql, idsOf(ended.filter(({ task }) => task.expiresAtMs !== null)));
   transaction.cache.forgetLocations(ids);
   const forgotten = ended.filter((change) => isForgotten(locked, change));
-  deleteFailedAttempts(transaction.sql, idsOf(forgotten));
-  deleteTags(
+  deleteRemains(
     transaction.sql,
     forgotten.map(({ task }) => task),
   );

@@ -34,6 +34,8 @@ export interface PausedKeys {
  * retried if an entry was stale.
  */
 export class ReplicaCache {
+  /** Whether large payloads get rows of their own. The job `check-schema` sets it once no replica of 0.13.0 can serve. */
+  storesPayloadsApart = false;
   readonly rings = new RingStates();
   /** The queues whose main lanes may have tasks for the job `park-backlogs`, which sets `onBacklog`. */
   readonly backlogIds = new Set<number>();

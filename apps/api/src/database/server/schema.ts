@@ -48,6 +48,25 @@ export const isBelowFloor = async (sql: Sql): Promise<boolean> => {
   return (await sql.rows(`SELECT floor ${from}`, values)).length > 0;
 };
 
+/** The migration with the table `payloads`, which 0.13.0 cannot read. */
+const payloadsFloor = 1_764_813_000_000;
+/** A replica that the floor has stopped can drain for five more minutes. */
+export const finishDelaySeconds = 360;
+
+/** The statement that finishes the upgrade from 0.13.0. It stops that release, and lets payloads be stored apart. */
+export const finishUpgrade = (delaySeconds: number): string => `
+  UPDATE schema_floor SET floor = GREATEST(floor, ${payloadsFloor}),
+    payloads_from = COALESCE(payloads_from, NOW(3) + INTERVAL ${delaySeconds} SECOND) WHERE id = 1`;
+
+export const isUpgradeFinished = async (sql: Sql): Promise<boolean> =>
+  (await sql.rows(`SELECT floor FROM schema_floor WHERE id = 1 AND floor >= ${payloadsFloor}`)).length > 0;
+
+/** The row of the schema floor, if every replica can read payloads that are stored apart. */
+export const payloadsApart = ['FROM schema_floor WHERE id = 1 AND payloads_from <= NOW(3)'] as const;
+
+export const storesPayloadsApart = async (sql: Sql): Promise<boolean> =>
+  (await sql.rows(`SELECT floor ${payloadsApart[0]}`)).length > 0;
+
 /** Reads which migrations the database has, and whether this version may serve with it. */
 export const readSchema = async (sql: Sql): Promise<Schema> => {
   const [inDatabase, isTooNew] = await Promise.all([

@@ -24,7 +24,6 @@ import {
   pruneGroupHours,
   pruneGroups,
 } from '../../store/dead-tasks/error-groups.js';
-import { deleteFailedAttempts } from '../../store/tasks/failed-attempts.js';
 import {
   deletedQueuesOfFinished,
   deleteFinished,
@@ -53,7 +52,7 @@ import {
   pruneSignInAttempts,
 } from '../../store/access/sign-ins.js';
 import { readClock } from '../../store/sql/clock.js';
-import { deleteTags, type TaggedTask } from '../../store/tasks/task-tags.js';
+import { deleteRemains, type RemovedTask } from '../../store/tasks/task-remains.js';
 import { fromOldWorkerAttempts, pruneWorkerAttempts } from '../../store/leases/worker-attempts.js';
 import { fromUnseenWorkers, pruneWorkers } from '../../store/leases/workers.js';
 import { type RowSet, withAnyRow } from '../../store/sql/row-sets.js';
@@ -200,8 +199,7 @@ export class PruneFinished implements Job {
           ids.map((id) => ({ id, queueId })),
         );
       if (state !== 'COMPLETED') startRetention(sql, ids, expired.beforeMs);
-      deleteFailedAttempts(sql, ids);
-      deleteTags(sql, tasks);
+      deleteRemains(sql, tasks);
       if (state === 'DEAD') counters.add(queueId, 'dead', -deleted);
       if (state === 'COMPLETED' && !isQueueDeleted) counters.add(queueId, 'completed', -deleted);
       return { deleted, kept };
@@ -213,7 +211,7 @@ export class PruneFinished implements Job {
     sql: Sql,
     expired: Expired,
     limit: number,
-  ): Promise<{ tasks: TaggedTask[]; kept: number }> {
+  ): Promise<{ tasks: RemovedTask[]; kept: number }> {
     const { queueId, state, beforeMs, sparesJoins = false } = expired;
     if (state === 'DEAD') return { tasks: await lockExpiredDead(sql, { queueId, beforeMs, limit }), kept: 0 };
     if (!sparesJoins)

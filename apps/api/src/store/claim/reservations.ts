@@ -12,6 +12,7 @@ import { idValues } from '../sql/key-lists.js';
 import { selectEach } from '../sql/statements.js';
 import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from '../tasks/tasks.js';
 import { readThreads, type ThreadRecord } from '../threads/threads.js';
+import { payloadOf } from '../tasks/payloads.js';
 
 /** A search for the first `limit` members of a thread, excluding the running member. */
 export interface OthersSearch {
@@ -118,17 +119,19 @@ export interface ReservedMember extends LiveTask {
 }
 
 const lockById = `
-  SELECT /* any order */ ${liveColumns}, t.payload FROM tasks t FORCE INDEX (PRIMARY)
+  SELECT ${liveColumns}, ${payloadOf('t', 'FOR UPDATE')} AS payload FROM tasks t FORCE INDEX (PRIMARY)
   WHERE t.id IN (?) FOR UPDATE SKIP LOCKED`;
 
-/** Locks members and reads them with their payloads. Skips members that another transaction has locked. */
+/** Locks members and reads them with their payloads. Skips members that another transaction has locked, and those whose payload is missing. */
 export const lockToReserve = async (
   sql: Sql,
   ids: readonly string[],
 ): Promise<Map<string, ReservedMember>> => {
   if (ids.length === 0) return new Map();
-  const rows = await sql.rows<LiveTaskRow & { payload: string }>(lockById, [idValues(ids)]);
-  const members = rows.map((row) => Object.assign(liveTaskOf(row), { payload: row.payload }));
+  const rows = await sql.rows<LiveTaskRow & { payload: string | null }>(lockById, [idValues(ids)]);
+  const members = rows.flatMap((row) =>
+    row.payload === null ? [] : Object.assign(liveTaskOf(row), { payload: row.payload }),
+  );
   return indexBy(members, ({ id }) => id);
 };
 

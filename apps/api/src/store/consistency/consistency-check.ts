@@ -145,6 +145,18 @@ const held = '(SELECT DISTINCT task_id FROM leases)';
 const holders = `(
   SELECT t.thread_key, t.id FROM ${held} l JOIN tasks t ON t.id = l.task_id WHERE ${withinPage('t.thread_key')})`;
 
+const withoutPayload = (table: string): string =>
+  `SELECT CONCAT('Without its payload: ', ${task('t.id')}, '.') AS sentence FROM ${table} t
+   WHERE ${withinPage('t.id')} AND t.payload = '' AND NOT EXISTS (SELECT 1 FROM payloads p WHERE p.id = t.id)`;
+
+const storesApartIn = (table: string): string =>
+  `EXISTS (SELECT 1 FROM ${table} t WHERE t.id = p.id AND t.payload = '')`;
+/** R8: no payload outlives its task, or stays beside a newer payload in the task's row. */
+const payloadChecks: readonly string[] = [
+  `SELECT CONCAT('A payload is left of ', ${task('p.id')}, '.') AS sentence FROM payloads p WHERE ${withinPage('p.id')}
+   AND NOT ${storesApartIn('tasks')} AND NOT ${storesApartIn('dead_tasks')} AND NOT ${storesApartIn('finished_tasks')}`,
+];
+
 /** Checks for each lease, paged by lease key. */
 const leaseChecks: readonly string[] = [
   // Every lease belongs to a live task. The lease key is the thread's key, or the task's own key if it has no thread.
@@ -333,6 +345,7 @@ const joinChecks: readonly string[] = [
 
 /** Checks for each live task, paged by id. */
 const taskChecks: readonly string[] = [
+  withoutPayload('tasks'),
   // R2: a task without a thread is either eligible or leased.
   `SELECT CONCAT('Without a thread, in nobody''s hands, and not offered: ', ${task('t.id')}, '.') AS sentence
    FROM tasks t LEFT JOIN ${held} l ON l.task_id = t.id
@@ -367,6 +380,7 @@ const taskChecks: readonly string[] = [
 
 /** Checks for each dead task, paged by id. */
 const deadTaskChecks: readonly string[] = [
+  withoutPayload('dead_tasks'),
   // R13: a task is in only one of the three task tables.
   `SELECT CONCAT('Both dead and finished: ', ${task('d.id')}, '.') AS sentence
    FROM dead_tasks d JOIN finished_tasks f ON f.id = d.id WHERE ${withinPage('d.id')}`,
@@ -448,6 +462,14 @@ export const walks: readonly Walk[] = [
   { name: 'threads', table: 'threads', key: 'thread_key', start: smallestKey, checks: threadChecks },
   { name: 'live tasks', table: 'tasks', key: 'id', start: smallestId, checks: taskChecks },
   { name: 'dead tasks', table: 'dead_tasks', key: 'id', start: smallestId, checks: deadTaskChecks },
+  {
+    name: 'finished tasks',
+    table: 'finished_tasks',
+    key: 'id',
+    start: smallestId,
+    checks: [withoutPayload('finished_tasks')],
+  },
+  { name: 'payloads', table: 'payloads', key: 'id', start: smallestId, checks: payloadChecks },
   { name: 'tags', table: 'task_tags', key: 'tag', start: smallestKey, checks: tagChecks },
   {
     name: 'failed attempts',

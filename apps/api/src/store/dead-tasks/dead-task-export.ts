@@ -7,7 +7,7 @@ import {
   type DeadTaskSelection,
   indexSearch,
 } from './dead-task-search.js';
-import { readDeadPayloads } from './dead-tasks.js';
+import { readDeadPayloads } from '../tasks/payloads.js';
 import { type FailedAttempt, readFailedAttemptsOfTasks } from '../tasks/failed-attempts.js';
 import { firstRunColumns, withFirstTokens } from './first-runs.js';
 import { hexOrNull } from '../sql/column-values.js';

@@ -7,7 +7,7 @@ import { textOrNull } from '../sql/column-values.js';
 import { idList, idTable, rowLists, rowTable } from '../sql/key-lists.js';
 import { byIds, lockOldest } from '../sql/pruning.js';
 import { attributesFrom, attributesOfRow, type TaskAttributes } from '../tasks/task-attributes.js';
-import type { TaggedTask } from '../tasks/task-tags.js';
+import { removedColumns, type RemovedTask } from '../tasks/task-remains.js';
 import { carriedFrom, carriedInto, supersederOfEnded, type TaskRow } from '../tasks/tasks.js';
 
 /** The death of a live task that goes to the DLQ (R6). */
@@ -64,7 +64,6 @@ const columns =
   `d.refunded_attempts, d.settled_token, d.superseded_by, ${attributesFrom('d')}`;
 export const selectDeadById = `SELECT ${columns} FROM ${joinById}`;
 const lockDeadById = `${selectDeadById} FOR UPDATE`;
-const selectDeadPayloads = `SELECT d.id, d.payload FROM ${joinById}`;
 const selectDeadQueueIds = `SELECT d.id, d.queue_id FROM ${joinById}`;
 const deleteDeadById = `DELETE d FROM ${joinById}`;
 const selectExpiredDead = `
@@ -72,7 +71,7 @@ const selectExpiredDead = `
   WHERE d.queue_id = ? AND d.died_at < ? AND NOT (${isAwaitedByJoin})
     AND NOT ((SELECT h.dead_task_id FROM thread_holds h FORCE INDEX (PRIMARY) WHERE h.thread_key = d.thread_key) <=> d.id)
   ORDER BY d.died_at LIMIT ?`;
-const selectTagsById = 'SELECT id, tags FROM dead_tasks FORCE INDEX (PRIMARY) WHERE id IN (?)';
+const selectRemovedById = `SELECT ${removedColumns} FROM dead_tasks FORCE INDEX (PRIMARY) WHERE id IN (?)`;
 
 const recordOf = (row: DeadTaskRow): DeadTaskRecord => ({
   id: row.id,
@@ -120,12 +119,6 @@ export const readDeadQueueIds = async (sql: Sql, ids: readonly string[]): Promis
 export const lockDead = async (sql: Sql, ids: readonly string[]): Promise<Map<string, DeadTaskRecord>> =>
   ids.length === 0 ? new Map() : byId(await sql.rows<DeadTaskRow>(lockDeadById, [idList(ids)]));
 
-/** Returns a map from dead task id to its payload as JSON text. */
-export const readDeadPayloads = async (sql: Sql, ids: readonly string[]): Promise<Map<string, string>> => {
-  const rows = await sql.rows<{ id: string; payload: string }>(selectDeadPayloads, [idList(ids)]);
-  return new Map(rows.map((row) => [row.id, row.payload]));
-};
-
 /** Deletes tasks from the DLQ and from the counts of their groups; returns how many. */
 export const deleteDead = async (sql: Sql, ids: readonly string[]): Promise<number> => {
   if (ids.length === 0) return 0;
@@ -144,12 +137,12 @@ export const lockExpiredDead = async (
     beforeMs,
     limit,
   }: { readonly queueId: number; readonly beforeMs: number; readonly limit: number },
-): Promise<TaggedTask[]> => {
+): Promise<RemovedTask[]> => {
   const values = [queueId, new Date(beforeMs)];
-  return await lockOldest<{ readonly id: string }, TaggedTask>(
+  return await lockOldest<{ readonly id: string }, RemovedTask>(
     sql,
     [selectExpiredDead, values],
-    byIds(selectTagsById),
+    byIds(selectRemovedById),
     limit,
   );
 };

@@ -3,7 +3,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { idValues } from '../sql/key-lists.js';
 import { byIds, lockOldest } from '../sql/pruning.js';
 import { finishedState } from '../tasks/finished-tasks.js';
-import type { TaggedTask } from '../tasks/task-tags.js';
+import { removedColumns, type RemovedTask } from '../tasks/task-remains.js';
 
 /** A place among a queue's completed tasks, which are ordered by their ends and then by their ids. */
 export interface Position {
@@ -20,21 +20,19 @@ export interface CompletedRange {
   readonly beforeMs: number;
 }
 
-export interface JoinedTask extends Position, TaggedTask {
+export interface JoinedTask extends Position, RemovedTask {
   readonly joinId: string | null;
   /** When the task's join closed. Infinity while it is open, and 0 if the task has no join or the join was deleted. */
   readonly joinEndMs: number;
 }
 
-interface TaskRow {
-  id: string;
-  tags: string | null;
+interface TaskRow extends RemovedTask {
   finished_at: Date;
   join_id: string | null;
   join_closed_at: Date | null;
 }
 
-const columns = 'id, tags, finished_at, join_id, join_closed_at';
+const columns = `${removedColumns}, finished_at, join_id, join_closed_at`;
 const inRange = `
   FROM finished_tasks FORCE INDEX (finished_tasks_by_end)
   WHERE queue_id = ? AND state = ${finishedState.COMPLETED} AND (finished_at > ? OR finished_at = ? AND id > ?)
@@ -59,6 +57,7 @@ const withJoinEnds = async (sql: Sql, rows: readonly TaskRow[]): Promise<JoinedT
   return rows.map((row) => ({
     id: row.id,
     tags: row.tags,
+    payloadBytes: row.payloadBytes,
     finishedAtMs: row.finished_at.getTime(),
     joinId: row.join_id,
     joinEndMs: ends.get(row.join_id ?? '') ?? row.join_closed_at?.getTime() ?? 0,

@@ -3,6 +3,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
 import { idValues } from '../sql/key-lists.js';
 import { tableOf, type TaskRecord } from '../tasks/task-views.js';
+import { payloadOf } from '../tasks/payloads.js';
 
 const contextBytes = 40;
 
@@ -29,6 +30,8 @@ const toMatch = (part: Buffer, text: string): PayloadMatch => {
   };
 };
 
+const payloadBytes = `CAST(${payloadOf('t')} AS BINARY)`;
+
 /** Returns a map from task id to an excerpt of the payload around `text`. The excerpts are not redacted. */
 export const readPayloadMatches = async (
   sql: Sql,
@@ -41,8 +44,8 @@ export const readPayloadMatches = async (
   for (const table of new Set(tasks.map(({ state }) => tableOf(state)))) {
     const ids = idsOf(tasks.filter(({ state }) => tableOf(state) === table));
     const rows = await sql.rows<MatchRow>(
-      `SELECT id, SUBSTRING(CAST(payload AS BINARY), GREATEST(1, LOCATE(?, CAST(payload AS BINARY)) - ?), ?) AS part
-       FROM ${table} FORCE INDEX (PRIMARY) WHERE id IN (?)`,
+      `SELECT t.id, SUBSTRING(${payloadBytes}, GREATEST(1, LOCATE(?, ${payloadBytes}) - ?), ?) AS part
+       FROM ${table} t FORCE INDEX (PRIMARY) WHERE t.id IN (?)`,
       [bytes, margin, bytes.length + 2 * margin, idValues(ids)],
     );
     for (const { id, part } of rows) matches.set(id, toMatch(part, text));

@@ -3,6 +3,7 @@ import { type SearchedText, taskId, type TaskState } from '@spool/contracts';
 import { finishedState } from '../tasks/finished-tasks.js';
 import { anyOf, type Condition } from '../sql/statements.js';
 import type { TaskTable } from '../tasks/task-views.js';
+import { payloadOf } from '../tasks/payloads.js';
 
 /** Compares a column with a searched text. */
 type Comparison = (column: string) => Condition;
@@ -119,7 +120,7 @@ const conditionOf = ({ table, queueName, inError }: Searched, { field, text }: S
     case 'error':
       return inError(text);
     case 'payload':
-      return ['LOCATE(?, CAST(t.payload AS BINARY)) > 0', Buffer.from(text, 'utf8')];
+      return [`LOCATE(?, CAST(${payloadOf('t')} AS BINARY)) > 0`, Buffer.from(text, 'utf8')];
   }
 };
 

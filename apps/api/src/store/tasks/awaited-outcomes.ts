@@ -6,16 +6,18 @@ import { deletionById } from '../sql/deletions.js';
 import { deferRows, idValues, rowTable } from '../sql/key-lists.js';
 import { byIds, lockOldest } from '../sql/pruning.js';
 import { selectLiveTasks, type TaskRecord, type TaskTexts } from './task-views.js';
+import { payloadOf, requirePayloads } from './payloads.js';
 
 const json = 'MEDIUMTEXT CHARACTER SET utf8mb4';
 const markById = 'UPDATE /* any order */ tasks t FORCE INDEX (PRIMARY) SET t.awaited = 1 WHERE t.id IN (?)';
 const selectMark = 'SELECT queue_id, awaited FROM tasks WHERE id = ?';
 const copyLiveToOutcomes = `
   INSERT INTO awaited_endings (id, expires_at, record, payload, result)
-  SELECT /* any order */ t.id, NOW(3) + INTERVAL ${limits.awaitedEndingMs / 1_000} SECOND, j.record, t.payload, j.result
+  SELECT t.id, NOW(3) + INTERVAL ${limits.awaitedEndingMs / 1_000} SECOND, j.record,
+    COALESCE(${payloadOf('t')}, ''), j.result
   FROM ${rowTable({ id: 'BIGINT', record: json, result: json })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
-const selectOutcome = 'SELECT record, payload, result FROM awaited_endings WHERE id = ?';
+const selectOutcome = 'SELECT id, record, payload, result FROM awaited_endings WHERE id = ?';
 export const fromExpiredOutcomes = `
   FROM awaited_endings FORCE INDEX (awaited_endings_by_expiry)
   WHERE expires_at < NOW(3) ORDER BY expires_at`;
@@ -68,7 +70,9 @@ export const readAwaitedOutcome = async (
   sql: Sql,
   id: string,
 ): Promise<{ readonly task: TaskRecord; readonly texts: TaskTexts } | null> => {
-  const [row] = await sql.rows<TaskTexts & { record: string }>(selectOutcome, [id]);
+  const [row] = requirePayloads(
+    await sql.rows<TaskTexts & { id: string; record: string }>(selectOutcome, [id]),
+  );
   return row === undefined ? null : { task: JSON.parse(row.record) as TaskRecord, texts: row };
 };
 

@@ -7,7 +7,7 @@ import { leaseKeyOfTask } from '../leases/leases.js';
 import { textOrNull } from '../sql/column-values.js';
 import { deferRows, idList, idTable, idValues, rowLists, rowTable } from '../sql/key-lists.js';
 import { byIds, lockOldest } from '../sql/pruning.js';
-import type { TaggedTask } from './task-tags.js';
+import { removedColumns, type RemovedTask } from './task-remains.js';
 import { carriedColumns, carriedFrom, carriedInto, supersederOfEnded } from './tasks.js';
 
 /** Map from a finished task's state to the number stored in `finished_tasks.state`. */
@@ -84,7 +84,7 @@ const copyDeadToFinished = `
   STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id`;
 const joinById = `${idTable} j STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id`;
 const selectFinishedById = `
-  SELECT f.id, f.queue_id, f.thread_id, f.state, f.settled_token, f.successor_id, f.error_type, f.tags, f.superseded_by FROM ${joinById}`;
+  SELECT f.id, f.queue_id, f.thread_id, f.state, f.settled_token, f.successor_id, f.error_type, f.tags, f.payload_bytes, f.superseded_by FROM ${joinById}`;
 const lockFinishedById = `${selectFinishedById} FOR UPDATE`;
 const copyFinishedToDead = `
   INSERT INTO dead_tasks (id, ${carriedInto}, died_at, error_type, error_message, error_group, settled_token, superseded_by)
@@ -96,10 +96,10 @@ const deleteFinishedById = `DELETE f FROM ${joinById}`;
 const isExpired = 'queue_id = ? AND state = ? AND finished_at < ?';
 const selectExpiredFinished = `
   SELECT id FROM finished_tasks FORCE INDEX (finished_tasks_by_end) WHERE ${isExpired} ORDER BY finished_at LIMIT ?`;
-const selectExpiredById = `SELECT id, tags FROM finished_tasks FORCE INDEX (PRIMARY) WHERE id IN (?) AND ${isExpired}`;
+const selectExpiredById = `SELECT ${removedColumns} FROM finished_tasks FORCE INDEX (PRIMARY) WHERE id IN (?) AND ${isExpired}`;
 
 /** A finished task. If it was restarted or forwarded, `successorId` is the id of the new task. */
-export interface FinishedRecord extends TaggedTask {
+export interface FinishedRecord extends RemovedTask {
   readonly queueId: number;
   readonly threadId: string | null;
   readonly state: FinishedState;
@@ -118,6 +118,7 @@ interface FinishedRow {
   successor_id: string | null;
   error_type: string | null;
   tags: string | null;
+  payload_bytes: number;
   superseded_by: string | null;
 }
 
@@ -134,6 +135,7 @@ const byId = (rows: readonly FinishedRow[]): Map<string, FinishedRecord> =>
         successorId: row.successor_id,
         errorType: row.error_type,
         tags: row.tags,
+        payloadBytes: row.payload_bytes,
         supersededBy: row.superseded_by,
       },
     ]),
@@ -222,9 +224,9 @@ export const lockExpiredFinished = async (
     readonly beforeMs: number;
     readonly limit: number;
   },
-): Promise<TaggedTask[]> => {
+): Promise<RemovedTask[]> => {
   const values = [which.queueId, finishedState[which.state], new Date(which.beforeMs)];
-  return await lockOldest<{ readonly id: string }, TaggedTask>(
+  return await lockOldest<{ readonly id: string }, RemovedTask>(
     sql,
     [selectExpiredFinished, values],
     byIds(selectExpiredById, ...values),

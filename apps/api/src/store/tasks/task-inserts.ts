@@ -13,6 +13,7 @@ import {
   noAttributes,
   type TaskAttributes,
 } from './task-attributes.js';
+import { insertLargePayloads, isLarge, payloadBytesPerStatement } from './payloads.js';
 import { insertTags } from './task-tags.js';
 
 /** The row of a task to be inserted. */
@@ -39,11 +40,6 @@ const optionalColumns = `${attributeColumns.join(', ')}, ready_priority, lane`;
 const insertPlainRows = `INSERT INTO tasks (${usualColumns}) VALUES ?`;
 const insertWholeRows = `INSERT INTO tasks (${usualColumns}, ${optionalColumns}) VALUES ?`;
 
-/**
- * The maximum size of the task data in one INSERT. Escaping can double the size, which must still fit the database's
- * packet limit. That limit is usually 16 MiB or more.
- */
-const statementBytes = 1024 * 1024;
 const statementRows = 1_000;
 
 const usualValuesOf = (task: TaskInsert): unknown[] => [
@@ -73,11 +69,17 @@ const insertionOf = (tasks: readonly TaskInsert[]) =>
     ? { statement: insertWholeRows, valuesOf: wholeValuesOf }
     : { statement: insertPlainRows, valuesOf: usualValuesOf };
 
-const bytesOf = ({ payloadBytes, attributes }: TaskInsert): number =>
-  payloadBytes + attributeBytes(attributes);
+const bytesOf = ({ payload, payloadBytes, attributes }: TaskInsert): number =>
+  (payload === '' ? 0 : payloadBytes) + attributeBytes(attributes);
 
 const batchesOf = (tasks: readonly TaskInsert[]): Iterable<TaskInsert[]> =>
-  batchesWithin(tasks, statementBytes, bytesOf, statementRows);
+  batchesWithin(tasks, payloadBytesPerStatement, bytesOf, statementRows);
+
+/** Empties the payloads that get rows of their own. */
+const rowsOf = (tasks: readonly TaskInsert[], storesApart: boolean): readonly TaskInsert[] =>
+  storesApart && tasks.some(isLarge)
+    ? tasks.map((task) => (isLarge(task) ? { ...task, payload: '' } : task))
+    : tasks;
 
 /** The ids of inserted tasks, in order. */
 export interface InsertedIds {
@@ -99,24 +101,36 @@ export const knownIds = (ids: readonly string[]): InsertedIds => ({
  * Inserts tasks. If they fit in one INSERT and their ids are not needed yet, the INSERT is deferred and sent with the
  * next statement. SQL can refer to the new ids with {@link insertedAt} until another row is inserted.
  */
-export const insertTaskRowsAtEnd = async (sql: Sql, tasks: readonly TaskInsert[]): Promise<InsertedIds> => {
+export const insertTaskRowsAtEnd = async (
+  sql: Sql,
+  tasks: readonly TaskInsert[],
+  storesApart: boolean,
+): Promise<InsertedIds> => {
   const fitsOneStatement = [...batchesOf(tasks)].length === 1;
   const needsIds = tasks.some(
     ({ attributes }) => (attributes.tags ?? attributes.joinId ?? attributes.expiresAtMs) !== null,
   );
-  if (sql.marker === null || !fitsOneStatement || needsIds) return knownIds(await insertTaskRows(sql, tasks));
+  if (sql.marker === null || !fitsOneStatement || needsIds)
+    return knownIds(await insertTaskRows(sql, tasks, storesApart));
   const { statement, valuesOf } = insertionOf(tasks);
-  return { known: null, all: await insertGeneratingAtEnd(sql, statement, tasks.map(valuesOf)) };
+  const all = await insertGeneratingAtEnd(sql, statement, rowsOf(tasks, storesApart).map(valuesOf));
+  if (storesApart) await insertLargePayloads(sql, tasks, null);
+  return { known: null, all };
 };
 
-/** Inserts tasks and indexes their tags, joins and expiries; returns their ids, in order. */
-export const insertTaskRows = async (sql: Sql, tasks: readonly TaskInsert[]): Promise<string[]> => {
+/** Inserts tasks and indexes their tags, joins and expiries; returns their ids, in order. With `storesApart`, large payloads get rows of their own. */
+export const insertTaskRows = async (
+  sql: Sql,
+  tasks: readonly TaskInsert[],
+  storesApart: boolean,
+): Promise<string[]> => {
   const { statement, valuesOf } = insertionOf(tasks);
   const ids = await insertGenerating(
     sql,
     statement,
-    Array.from(batchesOf(tasks), (batch) => batch.map(valuesOf)),
+    Array.from(batchesOf(rowsOf(tasks, storesApart)), (batch) => batch.map(valuesOf)),
   );
+  if (storesApart) await insertLargePayloads(sql, tasks, ids);
   const indexed = tasks.flatMap(({ attributes }, index) =>
     attributes === noAttributes ? [] : { ...attributes, id: ids[index] ?? '' },
   );

@@ -10,6 +10,7 @@ import { hexOrNull, msOrNull, textOrNull } from '../sql/column-values.js';
 import { idValues } from '../sql/key-lists.js';
 import { attributesFrom, attributesOfRow, type TaskAttributes } from './task-attributes.js';
 import type { TaskRow } from './tasks.js';
+import { payloadOf, requirePayloads } from './payloads.js';
 
 /** A task in any state, in the same shape for all three task tables. */
 export interface TaskRecord extends TaskAttributes {
@@ -228,15 +229,15 @@ export const readTasksInAnyState = async (sql: Sql, ids: readonly string[]): Pro
   return await toRecords(sql, rows.flat());
 };
 
-interface StoredTexts extends TaskTexts {
+export interface StoredTexts extends TaskTexts {
+  readonly id: string;
   readonly traceparent: string | null;
 }
 
-const selectTexts = {
-  tasks: 'SELECT payload, traceparent, NULL AS result FROM tasks WHERE id = ?',
-  dead_tasks: 'SELECT payload, traceparent, NULL AS result FROM dead_tasks WHERE id = ?',
-  finished_tasks: 'SELECT payload, traceparent, result FROM finished_tasks WHERE id = ?',
-} as const;
+/** Selects the texts of the task `t` of a table. */
+export const selectTexts = (table: TaskTable): string => `
+  SELECT t.id, ${payloadOf('t')} AS payload, t.traceparent, ${table === 'finished_tasks' ? 't.result' : 'NULL'} AS result
+  FROM ${table} t FORCE INDEX (PRIMARY) WHERE t.id IN (?)`;
 
 /** The table that holds the tasks of a state. */
 export const tableOf = (state: TaskState): TaskTable => {
@@ -244,7 +245,7 @@ export const tableOf = (state: TaskState): TaskTable => {
   return state === 'DEAD' ? 'dead_tasks' : 'finished_tasks';
 };
 
-/** Reads a task with its payload and result, or returns null. Retries if the task changes tables between the reads. */
+/** Reads a task with its payload and result, or returns null. Retries if the task changes tables between the reads. Throws `PayloadMissing`. */
 export const readWholeTask = async (
   sql: Sql,
   id: string,
@@ -252,7 +253,9 @@ export const readWholeTask = async (
   for (;;) {
     const task = await readTask(sql, id);
     if (task === null) return null;
-    const [texts] = await sql.rows<StoredTexts>(selectTexts[tableOf(task.state)], [id]);
+    const [texts] = requirePayloads(
+      await sql.rows<StoredTexts>(selectTexts(tableOf(task.state)), [BigInt(id)]),
+    );
     if (texts !== undefined) return { task, texts };
   }
 };

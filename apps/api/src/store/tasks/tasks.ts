@@ -5,7 +5,7 @@ import { indexBy } from '../../shared/collections.js';
 import { sqlTime, sqlTimeOrNull } from '../../shared/time.js';
 import { hexOrNull, msOrNull, textOrNull } from '../sql/column-values.js';
 import { deletionById } from '../sql/deletions.js';
-import { deferRows, idList, idTable, idValues, rowTable } from '../sql/key-lists.js';
+import { idValues, rowTable } from '../sql/key-lists.js';
 import { attributeColumns, attributesFrom, attributesOfRow, type TaskAttributes } from './task-attributes.js';
 
 /** The columns that a task carries unchanged from table to table. */
@@ -241,33 +241,3 @@ export const readOwnBackoff = async (sql: Sql, id: string): Promise<Backoff | nu
   const [row] = await sql.rows<{ backoff: string | null }>(selectOwnBackoff, [id]);
   return parseBackoff(row?.backoff ?? null);
 };
-
-const selectPayloads = `
-  SELECT /* any order */ t.id, t.payload FROM ${idTable} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
-
-/** Returns a map from live task id to its payload as JSON text. */
-export const readPayloads = async (sql: Sql, ids: readonly string[]): Promise<Map<string, string>> => {
-  const rows = await sql.rows<{ id: string; payload: string }>(selectPayloads, [idList(ids)]);
-  return new Map(rows.map((row) => [row.id, row.payload]));
-};
-
-const updatePayloadsById = `
-  UPDATE ${rowTable({ id: 'BIGINT', payload: 'MEDIUMTEXT CHARACTER SET utf8mb4', bytes: 'INT', renewed: 'VARCHAR(48) CHARACTER SET ascii' })} j
-  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
-  SET t.payload = j.payload, t.payload_bytes = j.bytes, t.idempotency_key = COALESCE(j.renewed, t.idempotency_key)`;
-
-/** Replaces the payloads of locked tasks, and their idempotency keys unless `newKey` is null. */
-export const updatePayloads = (
-  sql: Sql,
-  tasks: readonly { readonly id: string; readonly payload: string; readonly newKey: string | null }[],
-): Promise<void> =>
-  deferRows(
-    sql,
-    updatePayloadsById,
-    tasks.map(({ id, payload, newKey }) => ({
-      id,
-      payload,
-      bytes: Buffer.byteLength(payload),
-      renewed: newKey,
-    })),
-  );

@@ -1,8 +1,11 @@
 import type { Sql } from '../../database/pipelined-session.js';
 import { indexBy } from '../../shared/collections.js';
 import { idValues } from '../sql/key-lists.js';
+import { requirePayloads } from './payloads.js';
 import {
+  selectTexts,
   selectView,
+  type StoredTexts,
   type TaskRecord,
   type TaskTable,
   type TaskTexts,
@@ -15,10 +18,6 @@ import {
  * reads is found by a later read.
  */
 const tables: readonly TaskTable[] = ['tasks', 'dead_tasks', 'finished_tasks'];
-
-const selectTexts = (table: TaskTable): string => `
-  SELECT id, payload, ${table === 'finished_tasks' ? 'result' : 'NULL AS result'}
-  FROM ${table} FORCE INDEX (PRIMARY) WHERE id IN (?)`;
 
 interface WholeTask {
   readonly task: TaskRecord;
@@ -37,9 +36,9 @@ export const readWholeTasks = async (sql: Sql, ids: readonly string[]): Promise<
     const values = [idValues(missing)];
     const [rows, textRows] = await Promise.all([
       sql.rows<TaskViewRow>(`${selectView(table)} WHERE t.id IN (?)`, values),
-      sql.rows<TaskTexts & { id: string }>(selectTexts(table), values),
+      sql.rows<StoredTexts>(selectTexts(table), values),
     ]);
-    const textsById = indexBy(textRows, ({ id }) => id);
+    const textsById = indexBy(requirePayloads(textRows), ({ id }) => id);
     for (const task of await toRecords(sql, rows)) {
       const texts = textsById.get(task.id);
       if (texts === undefined) continue;

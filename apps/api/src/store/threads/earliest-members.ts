@@ -9,6 +9,7 @@ import { rowTable } from '../sql/key-lists.js';
 import type { Prepared } from '../sql/statements.js';
 import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from '../tasks/tasks.js';
 import { memberColumns, memberOf, type MemberRow, type ThreadMember, type ThreadRecord } from './threads.js';
+import { payloadOf } from '../tasks/payloads.js';
 
 /** A thread to search for its earliest member, and the members to ignore. */
 export interface MemberExclusion {
@@ -160,9 +161,9 @@ export interface WholeMember extends LiveTask {
 
 export const isWhole = (member: object): member is WholeMember => 'payload' in member;
 
-const wholeColumns = `${liveColumns}, IF(t.payload_bytes <= ${maxSharedPayloadBytes}, t.payload, NULL) AS payload`;
+const wholeColumns = `${liveColumns}, IF(t.payload_bytes <= ${maxSharedPayloadBytes}, ${payloadOf('t', 'FOR UPDATE')}, NULL) AS payload`;
 
-/** Like {@link lockEarliestOthers}, but each member is a {@link WholeMember} unless its payload is large. */
+/** Like {@link lockEarliestOthers}, but each member is a {@link WholeMember} unless its payload is very large or missing. */
 export const lockWholeEarliestOthers: EarliestSearch = async (sql, exclusions) => {
   type Row = LiveTaskRow & MemberRow & { payload: string | null };
   const rows = await findEarliest<Row>(sql, exclusions, [wholeColumns, []], 'FOR UPDATE');
