@@ -49,6 +49,13 @@ export const plan: readonly PlannedWorkload[] = [
     size: { short: 1, full: 3 },
   },
   {
+    workload: 'payload-sizes',
+    sides: ['spool-mysql', 'pg-boss', 'graphile-worker'],
+    moreSides: ['spool-mariadb', ...binlog],
+    rounds: { short: 0, full: 3 },
+    size: { short: 1, full: 1 },
+  },
+  {
     workload: 'everyday-load',
     sides: [...comparedProducts.keys()],
     moreSides: ['spool-mariadb', ...binlog],

@@ -32,6 +32,7 @@ import { otherTypes, takingTurns, urgentTasks } from './limits/task-types.js';
 import { pushInManyQueues, requestsInManyQueues } from './many-queues.js';
 import { callsInThreads, callsWithoutThreads } from './ordinary-calls.js';
 import { outboxRelay } from './outbox-relay.js';
+import { payloadSizes } from './payload-sizes.js';
 import { payloadWorkers } from './payload-workers.js';
 import { plainRequests } from './plain-requests.js';
 import { queueSettings } from './queue-settings.js';
@@ -65,6 +66,7 @@ const onSpool = (workload: Workload<SpoolSide>) => runnable(workload, openSpool)
 /** Every workload by its name. */
 export const workloads = {
   comparison: runnable(comparison, openQueuesSide),
+  'payload-sizes': runnable(payloadSizes, openQueuesSide),
   'everyday-load': runnable(everydayLoad, openQueuesSide),
   'batches-in-threads': onAnySide(threads),
   'batches-without-threads': onAnySide(freeTasks),

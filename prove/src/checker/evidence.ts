@@ -10,6 +10,7 @@ import {
   type SentTask,
   type ServiceResult,
 } from '../history.js';
+import { markerIn } from '../payloads.js';
 
 /** Which task became which: restarted tasks and forwarded ones, with the times of their arrival as far as known. */
 export interface Lineage {
@@ -256,7 +257,7 @@ const readFinalState = async (reader: ApiReader, id: number): Promise<FinalState
   if (task === null) return null;
   return {
     id,
-    marker: String(task.payload),
+    marker: markerIn(task.payload),
     queue: task.queue,
     threadId: task.threadId,
     state: task.state,

@@ -50,6 +50,7 @@ import {
 import type { Installation } from '../installation.js';
 import type { Random } from '../random.js';
 import { answerWithinMs } from '../faults/unanswered-calls.js';
+import { markerIn, payloadOf } from '../payloads.js';
 
 const itemResult = z.object({
   status: z.enum(['ok', 'error']),
@@ -82,7 +83,7 @@ const enqueuedTaskOf = (given: z.output<typeof enqueuedTask>): EnqueuedTask => {
   const repeated = given.deduplicated === true ? { deduplicated: true as const } : {};
   if (!('scheduledAt' in given)) return { id, scheduledAtMs: 0, enqueuedAtMs: 0, ...repeated };
   const { scheduledAt, enqueuedAt } = given;
-  const shown = { queue: given.queue, marker: String(given.payload) };
+  const shown = { queue: given.queue, marker: markerIn(given.payload) };
   return {
     id,
     scheduledAtMs: Date.parse(scheduledAt),
@@ -98,7 +99,7 @@ const claimedTaskOf = (given: z.output<typeof leasedTask>): ClaimedTask => ({
   queue: given.queue,
   threadId: given.threadId,
   type: given.type,
-  marker: String(given.payload),
+  marker: markerIn(given.payload),
   ...(given.tags === undefined ? {} : { tags: given.tags }),
   attempt: given.attempt,
   maxAttempts: given.maxAttempts,
@@ -121,7 +122,7 @@ const timeBody = (scheduledAtMs: number | undefined): object =>
 
 /** A key that is no marker belongs to several tasks: the model lets the key alone decide. */
 const sentBody = ({ marker, scheduledAtMs, expiresAtMs, isCompared, ...sent }: SentFollowUp): object => ({
-  payload: marker,
+  payload: payloadOf(marker),
   ...sent,
   ...(sent.dedupKey === undefined || sent.dedupKey === marker || isCompared === true
     ? {}
@@ -173,7 +174,7 @@ const requestForItems = (item: Item, items: readonly Item[]): HttpRequest => {
     case 'delete':
       return post('/v1/tasks/delete', { ids }, readResults);
     case 'restart': {
-      const payload = item.marker === undefined ? {} : { payload: item.marker };
+      const payload = item.marker === undefined ? {} : { payload: payloadOf(item.marker) };
       const body = { ids, ...timeBody(item.scheduledAtMs), ...payload };
       return post('/v1/dead-tasks/restart', body, readResults);
     }

@@ -9,6 +9,7 @@ import type { Random } from '../random.js';
 import { patientQueue, StepTraffic } from './step-traffic.js';
 import type { Handler } from './step-workers.js';
 import { RelayRecord, TroubledRelay } from './troubled-relay.js';
+import { padding } from '../payloads.js';
 
 const queue = 'records';
 const editedRecords = 12;
@@ -63,7 +64,10 @@ export class OutboxTraffic extends StepTraffic {
       if (random.happens(50)) return [];
       if (random.happens(25)) edited.delete(record);
       record.lastVersion += 1;
-      return { payload: { version: record.lastVersion }, ...record.options };
+      return {
+        payload: { version: record.lastVersion, note: record.lastVersion % 3 === 0 ? '' : padding },
+        ...record.options,
+      };
     });
     await shop.connection.beginTransaction();
     await shop.outbox.enqueueBatch(shop.connection, queue, tasks);

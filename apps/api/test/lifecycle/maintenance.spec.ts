@@ -11,7 +11,8 @@ import { programOf, shortLivedNodeOptions } from '@spool/test-bed/replica.js';
 import { createConnection } from 'mysql2/promise';
 import { setUpStore } from '@spool/test-bed/support/bare-store.js';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
-import { setUpFolder } from '@spool/test-bed/support/eventually.js';
+import { byHand, countRows } from '@spool/test-bed/support/database-faults.js';
+import { setUpFolder, until } from '@spool/test-bed/support/eventually.js';
 import { runProgram } from '@spool/test-bed/support/replicas.js';
 import { blockWith } from '@spool/test-bed/support/manual.js';
 import {
@@ -176,7 +177,44 @@ describe('The program migrate', () => {
     expect(ready.status).toBe(200);
   });
 
+  const asUpgraded = () =>
+    underMigrationLock({ url: database().url }, (dataSource) =>
+      dataSource.query('UPDATE schema_floor SET floor = 1764807000000, payloads_from = NULL'),
+    );
+
+  it('stores payloads apart only once an upgrade is finished, and then reverts nothing', async () => {
+    const refusal = { code: 2, lines: [expect.stringContaining('0.13.0 cannot read')] };
+    expect(await migrate('down')).toEqual(refusal);
+    await asUpgraded();
+    const replica = await createApplication({ ...spool.config, databaseUrl: database().url });
+    try {
+      const calls = new TaskCalls(callerOf(await replica.listen(), spool.apiKey));
+      const [queue, payload, stored] = [
+        await calls.makeQueue(),
+        'x'.repeat(2_000),
+        { database: replica.app.get(Database) },
+      ];
+      const isApart = async () => {
+        const { id } = await calls.enqueue(queue, { payload });
+        return (await countRows(stored, `payloads WHERE id = ${id}`)) === 1;
+      };
+      expect(await migrate('finish', '--dry-run')).toMatchObject({ code: 0 });
+      expect(await countRows(stored, 'schema_floor WHERE floor = 1764807000000')).toBe(1);
+      expect(await migrate('finish')).toMatchObject({ code: 0 });
+      expect(await countRows(stored, 'schema_floor WHERE payloads_from > NOW() + INTERVAL 5 MINUTE')).toBe(1);
+      expect([await isApart(), await migrate('down')]).toEqual([false, refusal]);
+      await byHand(stored, 'UPDATE schema_floor SET payloads_from = NOW(3)');
+      await until('the first payload apart', isApart);
+      expect(new Set((await calls.dequeue(queue, { max: 1_000 })).map((task) => task.payload))).toEqual(
+        new Set([payload]),
+      );
+    } finally {
+      await replica.close();
+    }
+  });
+
   it('reverts the newest, one at a time, but none of the last release', async () => {
+    await asUpgraded();
     const last = names.at(-1) ?? '';
     expect((await migrate('down', '--dry-run')).lines[0]).toBe(`would revert  ${last}`);
     expect((await migrate('down')).lines).toContain(`missing  ${last}`);

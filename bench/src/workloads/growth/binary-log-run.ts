@@ -32,6 +32,8 @@ const loggedCases: readonly LoggedCase[] = [
   usualCase,
   { ...usualCase, course: 'a wait in its thread' },
   { ...usualCase, course: 'a retry' },
+  { payloadBytes: 2_000, key: noKey, course: 'a wait in its thread' },
+  { payloadBytes: 20_000, key: noKey, course: 'a wait in its thread' },
   { payloadBytes: 100, key: idempotencyKey },
   { payloadBytes: 100, key: orderedKey },
 ];

@@ -312,6 +312,7 @@ describe('The migrations', () => {
 
   it('raise the floor to the newest migration of the last release, and can be reverted down to it', async () => {
     const floorOf = async () => Number((await dataSource.query('SELECT floor FROM schema_floor'))[0].floor);
+    await migrateTo(1);
     await migrateUp(dataSource);
     expect(await floorOf()).toBe(1_764_807_000_000);
     for (const _ of revertible) await migrateDown(dataSource);
