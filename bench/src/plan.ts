@@ -191,6 +191,8 @@ export const plan: readonly PlannedWorkload[] = [
   { workload: 'customer-shares', ...ofKeys },
   { workload: 'due-backlog', ...ofKeys },
   { workload: 'snapshot-with-keys', ...ofKeys, size: { short: 0.05, full: 1 } },
+  { workload: 'rows-read', ...onRequest },
+  { workload: 'distant-database', ...onRequest },
   { workload: 'day', ...onRequest },
   { workload: 'day-completions', ...onRequest },
   { workload: 'day-scans', ...onRequest },

@@ -14,8 +14,10 @@ import { dayQuestions } from './day-questions.js';
 import { dayScans } from './day-scans.js';
 import { dayUpgrade } from './day-upgrade.js';
 import { everydayLoad } from './everyday-load.js';
+import { distantDatabase } from './distant-database.js';
 import { diskSpace } from './growth/disk-space.js';
 import { largeKeyTables } from './growth/large-key-tables.js';
+import { rowsRead } from './growth/rows-read.js';
 import { isolation } from './isolation.js';
 import { largeLines } from './large-lines.js';
 import { libraries } from './libraries.js';
@@ -81,6 +83,8 @@ export const workloads = {
   'plain-requests': runnable(plainRequests, openRestSide),
   'empty-queues': onSpool(emptyQueues),
   'replica-at-rest': onSpool(replicaAtRest),
+  'distant-database': onSpool(distantDatabase),
+  'rows-read': onSpool(rowsRead),
   libraries: onSpool(libraries),
   'outbox-relay': onSpool(outboxRelay),
   'large-lines': onSpool(largeLines),

@@ -70,6 +70,8 @@ const copies = [
   `INSERT INTO audit_log (at, actor, actor_type, actor_name, action, target)
    SELECT NOW(3) - INTERVAL t.id SECOND, CONCAT('operator:', t.id % 20), 'operator', t.id % 20,
      IF(t.id % 2 = 0, 'queue.pause', 'queue.resume'), CONCAT('queue:', t.id % 50) FROM tasks t`,
+  'UPDATE audit_log SET is_indexed = 1',
+  `INSERT INTO audit_mentions SELECT CONCAT('task:', a.id), a.at, a.id FROM audit_log a`,
   'INSERT INTO audited_tasks SELECT t.id, t.id % 20, NOW(3) - INTERVAL t.id SECOND FROM tasks t',
   `INSERT INTO schedules (name, queue_id, configuration, payload, payload_bytes, tick_at, run_at, runs, created_at, updated_at)
    SELECT CONCAT('schedule-', t.id), t.queue_id, '{}', 'null', 4, NOW(3) + INTERVAL t.id - 3 SECOND, NOW(3) + INTERVAL t.id - 3 SECOND,
@@ -122,6 +124,7 @@ const filledTables = [
   'worker_attempts',
   'suspect_holders',
   'audit_log',
+  'audit_mentions',
   'audited_tasks',
   'operations',
   'operation_queues',

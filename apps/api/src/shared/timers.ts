@@ -42,7 +42,7 @@ export const times = {
   promptHangUpMs: 100,
   /** How often the poller reads some of the idle queues again, although no commit has named them. */
   recheckRoundMs: 1_000,
-  /** How long jobs wait for the shared check for work, before each looks for its work by itself. */
+  /** If the shared check for work takes the database longer than this, each job looks for its work by itself for a while. */
   workCheckMs: 10,
 };
 

@@ -1,17 +1,31 @@
 // @slow It has many cases on a real database.
-import { describe, expect, it } from '@jest/globals';
+import { beforeAll, describe, expect, it } from '@jest/globals';
 import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
 import { sweepOnce } from '@spool/test-bed/support/eventually.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
-import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { idsOf, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { IndexAuditLog } from '../../src/features/access/index-audit-log.job.js';
 
 const spool = setUpSpool();
 const here = new TaskCalls(spool.call);
 const operations = new OperationCalls(spool.call);
 
-const entriesOf = async (target) =>
-  (await spool.call('GET', `/v1/audit?target=${encodeURIComponent(target)}`)).body.items;
+beforeAll(() => stopJobs(spool.application, IndexAuditLog));
+
+const search = async (target, query = '') =>
+  (await spool.call('GET', `/v1/audit?target=${encodeURIComponent(target)}${query}`)).body;
+const index = () => spool.application.app.get(IndexAuditLog).run();
+/** Searches before and after the job has indexed the log. */
+const entriesOf = async (target) => {
+  await byHand(spool, 'DELETE /* scan: a test */ FROM audit_mentions');
+  await byHand(spool, 'UPDATE /* scan: a test */ audit_log SET is_indexed = 0');
+  const { items } = await search(target);
+  await index();
+  expect((await search(target)).items).toEqual(items);
+  return items;
+};
 const restartsOf = async (target) =>
   (await entriesOf(target))
     .filter(({ action }) => action === 'dead-task.restart')
@@ -38,10 +52,9 @@ describe('The audit log finds', () => {
       });
       const { restartedAs } = await here.task(ids[2]);
       const found = () =>
-        Promise.all(
-          [ids[2], `task:${restartedAs}`, queue, `queue ${queue}`, other, queue.toUpperCase()].map(
-            restartsOf,
-          ),
+        Array.fromAsync(
+          [ids[2], `task:${restartedAs}`, queue, `queue ${queue}`, other, queue.toUpperCase()],
+          restartsOf,
         );
       const expected = [[operation.id], [operation.id], [operation.id], [operation.id], [], []];
       expect(await found()).toEqual(expected);
@@ -78,6 +91,34 @@ describe('The audit log finds', () => {
     await here.restart({ ids });
     const { id, restartedAs } = await here.task(ids.at(-1));
     for (const target of [id, restartedAs]) expect(await restartsOf(`task:${target}`)).toEqual([null]);
+  });
+
+  it('each call on a task once, page by page, while only the older calls are indexed', async () => {
+    const queue = await here.makeQueue();
+    const ids = idsOf(await here.enqueueBatch(queue, repeat(2)));
+    const operationIds = [];
+    for (const action of ['cancel', 'restore', 'cancel', 'restore']) {
+      if (operationIds.length === 2) await index();
+      operationIds.unshift((await operations.run({ action, filter: { ids } })).id);
+    }
+    const found = [];
+    for (let cursor = ''; cursor !== null;) {
+      const page = await search(`task:${ids[1]}`, `&limit=1${cursor && `&cursor=${cursor}`}`);
+      found.push(...page.items.map(({ target }) => target.id));
+      cursor = page.nextCursor;
+    }
+    expect(found).toEqual(operationIds);
+  });
+
+  it('no mention by an entry that is older than the log', async () => {
+    const ids = await makeDead(here, await here.makeQueue(), repeat(2));
+    await here.restart({ ids });
+    await index();
+    const ofTask = [`task:${ids[0]}`];
+    await byHand(spool, 'UPDATE audit_mentions SET at = at - INTERVAL 401 DAY WHERE mention = ?', ofTask);
+    expect(await readRows(spool, 'SELECT 1 FROM audit_mentions WHERE mention = ?', ofTask)).toHaveLength(1);
+    await sweepOnce(spool);
+    expect(await readRows(spool, 'SELECT 1 FROM audit_mentions WHERE mention = ?', ofTask)).toEqual([]);
   });
 
   it('a backfill through its task, and the move of a schedule through its old queue', async () => {

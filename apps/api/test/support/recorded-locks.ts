@@ -23,7 +23,8 @@ const tablesOfNewRows = [
 
 /** The tables that the order leaves out, each with the reason why its locks close no cycle. */
 const unorderedTables: Readonly<Record<string, string>> = {
-  audit_log: 'each row is new',
+  audit_log: 'each row is new, and its indexing skips locked rows',
+  audit_mentions: 'the lock of the audit entry guards the row',
   audited_tasks: 'the lock of the row in operation_tasks guards the row',
   awaited_endings: 'the lock of the task guards the row',
   deleted_tasks: 'the lock of the task guards the row',

@@ -79,7 +79,10 @@ export class Dealing {
   private async readMainLane(filter: ReadyFilter): Promise<void> {
     this.countRead();
     this.keys = new KeyFronts(this.request, this.skippedIds);
-    await Promise.all([this.main.readMore(filter), this.keys.start()]);
+    const reading = this.main.readMore(filter);
+    // A search for several types can take further round trips, so the ring cannot follow it in the same packet.
+    if ((this.request.types?.list.length ?? 0) > 1) await reading;
+    await Promise.all([reading, this.keys.start()]);
     await this.keys.walkOn();
   }
 

@@ -4,6 +4,7 @@ import {
   compareInRing,
   type Lane,
   type LaneStep,
+  ringFront,
   type RingPosition,
   waitRateOf,
 } from '../../store/claim/lanes.js';
@@ -126,6 +127,7 @@ export const openLanes = async function* (
   const { reader, queue, room } = queueRoom;
   let [size, searched, given, pages] = [portion, -1, 0, 0];
   let keys: ReadonlySet<string> | undefined;
+  let ofKeys: LanePage | undefined;
   const { countRead = () => given, countFound = () => 0 } = walk;
   const isSparse = (): boolean => countRead() >= Math.max(sparse.lanes, sparse.lanesPerFound * countFound());
   const isOftenInVain = (): boolean => countRead() - countFound() >= Math.max(fewLanes, 2 * countFound());
@@ -139,7 +141,11 @@ export const openLanes = async function* (
   const read: PageReader = async (after, entries) => {
     pages += 1;
     if (types !== undefined && isOftenInVain()) await narrow(isSparse() ? 'complete' : 'thorough');
-    return await readLanes(queueRoom, after, entries, { keys: keys && [...keys] });
+    if (keys === undefined) return await readLanes(queueRoom, after, entries);
+    // No index has these lanes in the order of the ring, so a read of one page would cost as much as this one.
+    ofKeys ??= await readLanes(queueRoom, ringFront, keys.size, { keys: [...keys] });
+    const lanes = ofKeys.lanes.filter((lane) => compareInRing(lane, after) > 0).slice(0, entries);
+    return { after, lanes, hasMore: lanes.length === entries };
   };
   const mayHaveTypes = ({ limitKey }: Lane): boolean => keys?.has(limitKey) ?? true;
   for await (const lanes of pagesInRing(front, read, ring)) {

@@ -9,6 +9,7 @@ import { AuditService } from './audit.service.js';
 import { FirstCredentialsFile } from './first-credentials.js';
 import { ForgetFirstPassword } from './forget-first-password.job.js';
 import { IdentityProvider } from './identity-provider.js';
+import { IndexAuditLog } from './index-audit-log.job.js';
 import { OperatorsController } from './operators.controller.js';
 import { OperatorsService } from './operators.service.js';
 import { ProviderSignInService } from './provider-sign-in.service.js';
@@ -16,7 +17,7 @@ import { ProviderSignInController, SessionsController } from './sessions.control
 import { SessionsService } from './sessions.service.js';
 import { SignInThrottle } from './sign-in-throttle.js';
 
-export const accessJobs = [ForgetFirstPassword];
+export const accessJobs = [ForgetFirstPassword, IndexAuditLog];
 
 /** Controls who may call Spool: API keys, operators, their sessions and single sign-on. Also serves the audit log. */
 @Module({

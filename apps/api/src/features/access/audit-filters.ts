@@ -4,7 +4,7 @@
  */
 import { auditTargetLabels, queueName, taskId as taskIdSchema } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
-import type { Mention } from '../../store/access/audit-log.js';
+import type { Mention } from '../../store/access/audit-mentions.js';
 import { findIdsNamed } from '../../store/access/audit-names.js';
 import { selectOperationsOfTask } from '../../store/access/audited-tasks.js';
 

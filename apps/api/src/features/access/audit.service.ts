@@ -6,7 +6,8 @@ import { type Caller, requireEveryQueue } from '../../shared/caller.js';
 import { indexBy } from '../../shared/collections.js';
 import { Cursors, idValue, timeValue } from '../../shared/cursor.js';
 import { isoTime } from '../../shared/time.js';
-import { type AuditRecord, selectAudit, selectAuditMentions } from '../../store/access/audit-log.js';
+import { type AuditRecord, selectAudit } from '../../store/access/audit-log.js';
+import { selectAuditMentions } from '../../store/access/audit-mentions.js';
 import { actorsOf, targetsOf } from './audit-filters.js';
 
 @Injectable()

@@ -19,7 +19,7 @@ import {
   readWholeDeadTasks,
 } from '../../store/dead-tasks/dead-task-export.js';
 import { deadSelectionOf } from '../../store/dead-tasks/dead-task-filter.js';
-import { type DeadTaskSelection, narrowByTag } from '../../store/dead-tasks/dead-task-search.js';
+import { type DeadTaskSelection, narrowToIds } from '../../store/dead-tasks/dead-task-search.js';
 import { readClock } from '../../store/sql/clock.js';
 import { type ExportWriter, exportWriters, toExported, withOpenEnds } from './export-formats.js';
 import { ExportOrder } from './export-order.js';
@@ -75,7 +75,7 @@ export class DeadTaskExportService {
     this.redaction.checkSearch(filter.q);
     const selection = await reads.read(async (sql) => {
       const to = Math.min(filter.to ?? Infinity, (await readClock(sql)) + 1);
-      return await narrowByTag(sql, await deadSelectionOf(sql, { ...filter, to }, caller));
+      return await narrowToIds(sql, await deadSelectionOf(sql, { ...filter, to }, caller));
     });
     this.checkRoomFor(caller);
     const check = this.checkOf(request, caller, disconnected);

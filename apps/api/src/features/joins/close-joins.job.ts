@@ -7,6 +7,7 @@ import { type TaskTransaction, TaskTransactions } from '../../core/transaction/t
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { inTurns } from '../../scheduler/turns.js';
+import { indexBy } from '../../shared/collections.js';
 import {
   deleteJoinCounts,
   findCountedJoins,
@@ -23,6 +24,8 @@ import { closeJoin, lockForClosing } from './close-join.js';
 
 const joinsPerRead = 500;
 const walkEveryMs = 500;
+/** A step of the walk that finds nothing is followed by this rest for each join, so open joins add no idle load. */
+const restMsPerJoin = 10;
 const transactionsAtOnce = 4;
 /** After closing this many joins, a run checks whether more joins have ended in the meantime. */
 const joinsPerRound = 100;
@@ -77,8 +80,7 @@ export class CloseJoins implements Job {
   }
 
   async run(): Promise<void> {
-    for (const id of await this.walk()) this.changedIds.add(id);
-    const due = new Map<string, DueJoin>();
+    const due = indexBy(await this.walk(), ({ id }) => id);
     do {
       const changedIds = this.changedIds;
       this.changedIds = new Set();
@@ -90,12 +92,15 @@ export class CloseJoins implements Job {
     } while (due.size > 0);
   }
 
-  private async walk(): Promise<string[]> {
+  private async walk(): Promise<DueJoin[]> {
     if (performance.now() < this.walkAtMs) return [];
     this.walkAtMs = performance.now() + walkEveryMs;
     const ids = await this.database.read((sql) => findCountedJoins(sql, this.walkedToId, joinsPerRead));
     this.walkedToId = ids[joinsPerRead - 1] ?? '0';
-    return ids;
+    const due = ids.length === 0 ? [] : await this.findDue(ids);
+    if (due.length === 0)
+      this.walkAtMs = Math.max(this.walkAtMs, performance.now() + restMsPerJoin * ids.length);
+    return due;
   }
 
   private async findDue(ids: readonly string[]): Promise<DueJoin[]> {

@@ -8,7 +8,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversQueue, mayRead, requireSharedThreads } from '../../shared/caller.js';
 import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { deadSelectionOf, flattenSearch, selectedQueueIds } from '../../store/dead-tasks/dead-task-filter.js';
-import { findDeadIds, narrowByTag } from '../../store/dead-tasks/dead-task-search.js';
+import { findDeadIds, narrowToIds } from '../../store/dead-tasks/dead-task-search.js';
 import {
   countByQueue,
   countSelected,
@@ -76,7 +76,7 @@ export const resolveFilter = async (
     coveredQueueIds: await visibleQueueIds(sql, caller, undefined),
     threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
   };
-  const narrowed = await narrowByTag(sql, selection);
+  const narrowed = await narrowToIds(sql, selection);
   if (action !== 'erase' || narrowed.ids === undefined || selection.ids !== undefined) return narrowed;
   // An erasure also selects the tasks of which only events are left, and no index of tags or joins has those.
   const gone = await findGoneTasks(sql, selection, limits.batchItems + 1);

@@ -10,7 +10,7 @@ import {
 
 const tasksPerRead = 1_000;
 /** After going back over some tasks, the job waits this long for each of them before it goes back again. */
-const restMsPerTask = 10;
+export const restMsPerTask = 10;
 /** A task can commit behind the position, for example if the clock is set back. Starting over finds it. */
 const startOverMs = 24 * 3_600_000;
 

@@ -10,6 +10,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { pruneCommitMarkers, pruneJustOldMarkers } from '../../database/server/commit-markers.js';
 import { idsOf } from '../../shared/collections.js';
 import { fromOldAudit, pruneAudit } from '../../store/access/audit-log.js';
+import { fromOldMentions, pruneMentions } from '../../store/access/audit-mentions.js';
 import { fromOldAuditedTasks, pruneAuditedTasks } from '../../store/access/audited-tasks.js';
 import { fromExpiredOutcomes, pruneAwaitedOutcomes } from '../../store/tasks/awaited-outcomes.js';
 import { fromStrayMarks, pruneChangeMarks } from '../../store/events/changes.js';
@@ -43,7 +44,7 @@ import { pruneOperations } from '../../store/operations/operations.js';
 import { pruneStatistics } from '../../store/monitoring/queue-stats.js';
 import { fromStrayAttempts, pruneRecentAttempts } from '../../store/monitoring/recent-attempts.js';
 import { listQueuesAfter, type QueueRecord } from '../../store/queues/queues.js';
-import { type EndedBefore, hasAnyEnded } from '../../store/retention/retention.js';
+import { countDeadBefore, type EndedBefore, hasAnyEnded } from '../../store/retention/retention.js';
 import { firstPosition, hasCompleted, lockCompleted } from '../../store/retention/joined-tasks.js';
 import {
   fromOldSignInAttempts,
@@ -57,7 +58,7 @@ import { fromOldWorkerAttempts, pruneWorkerAttempts } from '../../store/leases/w
 import { fromUnseenWorkers, pruneWorkers } from '../../store/leases/workers.js';
 import { type RowSet, withAnyRow } from '../../store/sql/row-sets.js';
 import { startRetention } from '../../store/threads/task-events.js';
-import { type Deadline, isKept, KeptTasks } from './kept-tasks.js';
+import { type Deadline, isKept, KeptTasks, restMsPerTask } from './kept-tasks.js';
 
 const tasksPerTransaction = 500;
 /** One run checks at most this many queues, so that the cost of an idle installation does not grow with its queues. */
@@ -102,6 +103,8 @@ export class PruneFinished implements Job {
   private mayHaveStrayCounters = true;
   /** By queue id, for the queues whose joins keep tasks. */
   private readonly kept = new Map<number, KeptTasks>();
+  /** By queue id, until when the job leaves the dead tasks alone, because it has passed many that it must keep. */
+  private readonly deadRestsUntilMs = new Map<number, number>();
 
   constructor(
     private readonly database: Database,
@@ -129,7 +132,11 @@ export class PruneFinished implements Job {
       const isLastPage = queues.length < queuesPerRun;
       const orphans = isLastPage ? await deletedQueuesOfFinished(sql) : [];
       for (const [id, kept] of this.kept) if (kept.isSpent) this.kept.delete(id);
-      const ofQueues = queues.flatMap((queue) => dueOf(queue, nowMs));
+      for (const [id, untilMs] of this.deadRestsUntilMs)
+        if (performance.now() >= untilMs) this.deadRestsUntilMs.delete(id);
+      const ofQueues = queues
+        .flatMap((queue) => dueOf(queue, nowMs))
+        .filter(({ queueId, state }) => state !== 'DEAD' || !this.deadRestsUntilMs.has(queueId));
       const plain = ofQueues.filter((expired) => this.keptOf(expired) === undefined);
       const all = [
         ...((await hasAnyEnded(sql, plain)) ? plain : []),
@@ -163,6 +170,12 @@ export class PruneFinished implements Job {
     return this.database.read((sql) => kept.skip(sql, expired));
   }
 
+  /** Every pruning reads the dead tasks that a hold or a join keeps, so the time to the next one grows with them. */
+  private async restFromDead(expired: Expired): Promise<void> {
+    const restMs = restMsPerTask * (await this.database.read((sql) => countDeadBefore(sql, expired)));
+    if (restMs > this.intervalMs) this.deadRestsUntilMs.set(expired.queueId, performance.now() + restMs);
+  }
+
   private turnOf(expired: Expired, run: Run): Turn {
     return async () => {
       const { limit } = run;
@@ -170,6 +183,7 @@ export class PruneFinished implements Job {
         const { deleted, kept } = await this.pruneOldest(expired, limit);
         run.pruned += deleted;
         this.mayHaveStrayCounters ||= deleted > 0;
+        if (expired.state === 'DEAD' && deleted < limit) await this.restFromDead(expired);
         return kept === 0 ? deleted === limit : (await this.skipKept(expired)) || deleted > 0;
       } catch (error) {
         // Large payloads, results and errors can take a transaction over the limit of a replication group.
@@ -265,6 +279,7 @@ export const pruningsOf = (days: number): [Pruning, RowSet][] => [
   [pruneSignInAttempts, [fromOldSignInAttempts]],
   [pruneKnownAddresses, [fromUnseenAddresses]],
   [(sql, limit) => pruneAudit(sql, days, limit), [fromOldAudit, days]],
+  [(sql, limit) => pruneMentions(sql, days, limit), [fromOldMentions, days]],
   [(sql, limit) => pruneAuditedTasks(sql, days, limit), [fromOldAuditedTasks, days]],
 ];
 

@@ -6,7 +6,7 @@ import { sqlTime } from '../../shared/time.js';
 import { BytesTextColumn, EntityRows, JsonColumn, TimeColumn } from '../tasks/columns.js';
 import { bytesOrNull } from '../sql/column-values.js';
 import { idValues } from '../sql/key-lists.js';
-import { anyOf, type Condition, valuesOf, whereOf } from '../sql/statements.js';
+import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
 
 type State = Readonly<Record<string, unknown>>;
 
@@ -57,6 +57,7 @@ export interface AuditSelection {
   readonly actor?: string | undefined;
   readonly action?: AuditAction | undefined;
   readonly target?: string | undefined;
+  readonly queue?: string | undefined;
   readonly from?: number | undefined;
   readonly to?: number | undefined;
   readonly before: { readonly atMs: number; readonly id: string } | null;
@@ -64,6 +65,7 @@ export interface AuditSelection {
 }
 
 const auditRows = new EntityRows(AuditRow);
+export const auditColumns = auditRows.select('a');
 const insert = `
   INSERT INTO audit_log (at, actor, actor_type, actor_id, actor_name, action, target, queue, reason, before_state,
     after_state, request_id, address)
@@ -71,7 +73,7 @@ const insert = `
 export const fromOldAudit = `FROM audit_log WHERE at < NOW(3) - INTERVAL ? DAY ORDER BY at`;
 const deleteOld = `DELETE ${fromOldAudit} LIMIT ?`;
 
-const recordOf = (row: Readonly<Record<string, unknown>>): AuditRecord => {
+export const recordOf = (row: Readonly<Record<string, unknown>>): AuditRecord => {
   const { actorType, actorId, actorName, target, ...rest } = auditRows.entityOf(row);
   return { ...rest, actor: { type: actorType, id: actorId, name: actorName }, target: parseTarget(target) };
 };
@@ -153,22 +155,27 @@ export const recordAuditOfTasks = (
   });
 };
 
-const indexFor = ({ actor, action, target }: AuditSelection): string => {
+const indexFor = ({ actor, action, target, queue }: AuditSelection): string => {
   if (target !== undefined) return 'audit_log_by_target';
+  if (queue !== undefined) return 'audit_log_by_queue';
   if (actor !== undefined) return 'audit_log_by_actor';
   return action === undefined ? 'audit_log_by_time' : 'audit_log_by_action';
 };
 
-const conditionsOf = ({ actor, action, target, from, to, before }: AuditSelection): Condition[] => {
+/** The conditions on an entry `a`. Those on its time and id apply to the table `ordered`. */
+export const conditionsOf = (selection: AuditSelection, ordered = 'a'): Condition[] => {
+  const { actor, action, target, queue, from, to, before } = selection;
   const conditions: Condition[] = [];
   if (target !== undefined) conditions.push(['a.target = ?', Buffer.from(target, 'utf8')]);
+  if (queue !== undefined)
+    conditions.push(['a.queue = ? AND CAST(a.queue AS BINARY) = ?', queue, Buffer.from(queue)]);
   if (actor !== undefined) conditions.push(['a.actor = ?', Buffer.from(actor, 'utf8')]);
   if (action !== undefined) conditions.push(['a.action = ?', action]);
-  if (from !== undefined) conditions.push(['a.at >= ?', sqlTime(from)]);
-  if (to !== undefined) conditions.push(['a.at < ?', sqlTime(to)]);
+  if (from !== undefined) conditions.push([`${ordered}.at >= ?`, sqlTime(from)]);
+  if (to !== undefined) conditions.push([`${ordered}.at < ?`, sqlTime(to)]);
   if (before !== null) {
     const at = sqlTime(before.atMs);
-    conditions.push(['a.at <= ? AND (a.at < ? OR a.id < ?)', at, at, before.id]);
+    conditions.push([`${ordered}.at <= ? AND (${ordered}.at < ? OR ${ordered}.id < ?)`, at, at, before.id]);
   }
   return conditions;
 };
@@ -177,76 +184,11 @@ const conditionsOf = ({ actor, action, target, from, to, before }: AuditSelectio
 export const selectAudit = async (sql: Sql, selection: AuditSelection): Promise<AuditRecord[]> => {
   const conditions = conditionsOf(selection);
   const rows = await sql.rows<Record<string, unknown>>(
-    `SELECT ${auditRows.select('a')} FROM audit_log a FORCE INDEX (${indexFor(selection)})
+    `SELECT ${auditColumns} FROM audit_log a FORCE INDEX (${indexFor(selection)})
      WHERE ${whereOf(conditions)} ORDER BY a.at DESC, a.id DESC LIMIT ?`,
     [...valuesOf(conditions), selection.rows],
   );
   return rows.map(recordOf);
-};
-
-/** A task or a queue that an entry can name beside its target. */
-export type Mention = { readonly taskId: string } | { readonly queue: string };
-
-/** The entries of calls on several tasks have no id in their target. */
-const ofSeveralTasks = "a.target = 'task'";
-const ofOperations = "a.target LIKE 'operation:%'";
-
-/** Whether one of these members of a state is `value` or lists it. Searching the text first spares most of the parsing. */
-const names = (
-  column: 'before_state' | 'after_state',
-  paths: readonly string[],
-  value: string,
-): Condition => {
-  const json = JSON.stringify(value);
-  const [inMember, ...values] = anyOf(
-    paths.map((path) => [`JSON_CONTAINS(a.${column}, ?, '$.${path}')`, json]),
-  );
-  return [`(LOCATE(?, CAST(a.${column} AS BINARY)) > 0 AND ${inMember})`, Buffer.from(json), ...values];
-};
-
-const actionsNamingTasks = "'thread.resolve', 'thread.release', 'schedule.trigger', 'schedule.backfill'";
-
-/** The ranges of the log that can mention a task or a queue, each with its index. */
-const rangesOf = (mention: Mention): (readonly [index: string, ...conditions: Condition[]])[] => {
-  const ofSeveral: Condition = [`(${ofSeveralTasks} OR ${ofOperations})`];
-  if ('queue' in mention) {
-    const { queue } = mention;
-    return [
-      ['queue', ['a.queue = ? AND CAST(a.queue AS BINARY) = ?', queue, Buffer.from(queue)]],
-      ['target', ofSeveral, names('after_state', ['inQueues'], queue)],
-      ['action', ["a.action IN ('schedule.put', 'schedule.patch')"], names('before_state', ['queue'], queue)],
-    ];
-  }
-  const isNamed = anyOf([
-    names('after_state', ['ids', 'newIds', 'newId', 'taskId', 'filter.ids'], mention.taskId),
-    names('before_state', ['deadTaskId'], mention.taskId),
-  ]);
-  return [
-    ['target', ofSeveral, isNamed],
-    ['target', ["a.target LIKE 'task:%' AND a.action = 'dead-task.restart'"], isNamed],
-    ['action', [`a.action IN (${actionsNamingTasks})`], isNamed],
-  ];
-};
-
-/**
- * Finds the entries that mention a task or a queue, whatever their target is. The ids inside an entry have no index, so
- * this reads every entry of the kinds that can have them.
- */
-export const selectAuditMentions = async (
-  sql: Sql,
-  mention: Mention,
-  selection: AuditSelection,
-): Promise<AuditRecord[]> => {
-  const found = rangesOf(mention).map(([index, ...ofRange]) => {
-    const conditions = [...ofRange, ...conditionsOf({ ...selection, target: undefined })];
-    return sql.rows<Record<string, unknown>>(
-      `SELECT /* scan: the entries that may name a task or a queue */ ${auditRows.select('a')}
-       FROM audit_log a FORCE INDEX (audit_log_by_${index})
-       WHERE ${whereOf(conditions)} ORDER BY a.at DESC, a.id DESC LIMIT ?`,
-      [...valuesOf(conditions), selection.rows],
-    );
-  });
-  return (await Promise.all(found)).flat().map(recordOf);
 };
 
 /** The fields of an audit entry that say what was changed and when, without the details. */
@@ -276,7 +218,7 @@ export const selectAuditHeads = async (
 export const readAudit = async (sql: Sql, ids: readonly string[]): Promise<AuditRecord[]> => {
   if (ids.length === 0) return [];
   const rows = await sql.rows<Record<string, unknown>>(
-    `SELECT ${auditRows.select('a')} FROM audit_log a FORCE INDEX (PRIMARY) WHERE a.id IN (?)`,
+    `SELECT ${auditColumns} FROM audit_log a FORCE INDEX (PRIMARY) WHERE a.id IN (?)`,
     [idValues(ids)],
   );
   const byId = new Map(rows.map(recordOf).map((record) => [record.id, record]));

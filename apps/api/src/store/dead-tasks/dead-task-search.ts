@@ -82,8 +82,21 @@ export const unorderedSearch = (selection: Omit<DeadTaskSelection, 'rows'>): Dea
   return isByGroups ? { ...search, index: 'dead_tasks_by_group' } : search;
 };
 
-/** If the selection's tag or join has few tasks, adds their ids, so that the query can use the primary key. */
-export const narrowByTag = async <Selection extends Pick<DeadTaskSelection, 'ids' | 'tag' | 'joinId'>>(
+const maxHoldingTasks = 5_000;
+const selectHolding = `
+  SELECT /* scan: the holds, up to a limit */ dead_task_id AS id FROM thread_holds FORCE INDEX (thread_holds_by_queue)
+  WHERE dead_task_id IS NOT NULL LIMIT ?`;
+
+/** Returns the dead tasks that hold their threads, or null if there are many. */
+const findFewHolding = async (sql: Sql): Promise<string[] | null> => {
+  const rows = await sql.rows<{ id: string }>(selectHolding, [maxHoldingTasks + 1]);
+  return rows.length > maxHoldingTasks ? null : idsOf(rows);
+};
+
+type Narrowable = Pick<DeadTaskSelection, 'ids' | 'tag' | 'joinId' | 'holdsThread'>;
+
+/** If the selection's tag, join or holds have few tasks, adds their ids, so that the query can use the primary key. */
+export const narrowToIds = async <Selection extends Narrowable>(
   sql: Sql,
   selection: Selection,
 ): Promise<Selection> => ({
@@ -92,6 +105,7 @@ export const narrowByTag = async <Selection extends Pick<DeadTaskSelection, 'ids
     selection.ids ??
     (await findRarelyTagged(sql, selection.tag)) ??
     (await findTasksOfSmallJoin(sql, selection.joinId)) ??
+    (selection.holdsThread && (await findFewHolding(sql))) ??
     undefined,
 });
 
@@ -147,7 +161,7 @@ const indexOf = ({ ids, threadKeys, group, queueIds }: Omit<DeadTaskSelection, '
  */
 export const selectDeadTasks = async (sql: Sql, selection: DeadTaskSelection): Promise<FoundDeadTasks> => {
   if (selection.queueIds?.length === 0) return { rows: [], searchedUpTo: null };
-  const narrowed = await narrowByTag(sql, selection);
+  const narrowed = await narrowToIds(sql, selection);
   const { found, searchedUpTo } =
     narrowed.ids === undefined && needsRows(narrowed)
       ? await walk(sql, narrowed)
@@ -232,7 +246,7 @@ export const findDeadIds = async (
 ): Promise<string[]> => {
   if (given.queueIds?.length === 0) return [];
   const ids: string[] = [];
-  for (let rest = await narrowByTag(sql, given); ;) {
+  for (let rest = await narrowToIds(sql, given); ;) {
     const end: DeadTaskPosition | null =
       rest.ids === undefined ? await endOfWindow(sql, rest, windowEntries) : null;
     const conditions = [...conditionsOf(rest), ...(end === null ? [] : [downTo(end)])];

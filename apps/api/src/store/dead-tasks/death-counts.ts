@@ -4,7 +4,7 @@ import {
   type DeadTaskSelection,
   downTo,
   endOfWindow,
-  narrowByTag,
+  narrowToIds,
 } from './dead-task-search.js';
 import { msOrNull } from '../sql/column-values.js';
 import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
@@ -28,7 +28,7 @@ const emptyWindow: DeathWindow = {
 
 /** Returns the FROM and WHERE clauses for the selected tasks among the newest `entries` index entries. */
 const findWindow = async (sql: Sql, given: Omit<DeadTaskSelection, 'rows'>, entries: number) => {
-  const selection = await narrowByTag(sql, given);
+  const selection = await narrowToIds(sql, given);
   const isCut = selection.ids === undefined && (await endOfWindow(sql, selection, entries + 1)) !== null;
   const end = isCut ? await endOfWindow(sql, selection, entries) : null;
   const { index, condition, parameters } = deadTaskSearch(selection);

@@ -28,3 +28,13 @@ export const hasAnyEnded = async (sql: Sql, ranges: readonly EndedBefore[]): Pro
     values.length > 0 && (await sql.rows(select(values.length), values.flat())).length > 0;
   return (await Promise.all([has(selectAnyFinished, finished), has(selectAnyDead, dead)])).includes(true);
 };
+
+const countDead = `
+  SELECT /* scan: the dead tasks that retention must keep */ COUNT(*) AS tasks
+  FROM dead_tasks FORCE INDEX (dead_tasks_by_queue) WHERE queue_id = ? AND died_at < ?`;
+
+/** Counts the dead tasks of a queue that died before `beforeMs`. */
+export const countDeadBefore = async (sql: Sql, { queueId, beforeMs }: EndedBefore): Promise<number> => {
+  const [row] = await sql.rows<{ tasks: number | string }>(countDead, [queueId, new Date(beforeMs)]);
+  return Number(row?.tasks ?? 0);
+};

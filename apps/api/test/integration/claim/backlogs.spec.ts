@@ -354,3 +354,13 @@ it('R20: the job locks no task that another replica has parked, because claims w
     expect(idsOf(await elsewhere.dequeue(queue))).toEqual([first.id]);
   });
 });
+
+it('R20: a typed dequeue reads the lanes of its keys once, although each has a more urgent task', async () => {
+  const queue = await here.makeQueue();
+  await fill(queue, 900, (index) => ({ limitKey: `key-${index}`, type: 'report', priority: 0 }));
+  await fill(queue, 900, (index) => ({ limitKey: `key-${index}`, type: 'mail' }));
+  const reads = countStatements(spool.database, /FROM lanes FORCE INDEX \(PRIMARY\) WHERE lane IN/);
+  const tasks = await here.dequeue(queue, { max: 50, types: ['mail'] });
+  expect(tasks.map(({ limitKey }) => limitKey)).toEqual(repeat(50).map((_, index) => `key-${index}`));
+  expect(reads()).toBe(1);
+});

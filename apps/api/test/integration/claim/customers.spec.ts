@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { afterEach, describe, expect, it } from '@jest/globals';
+import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { byHand, countRows, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
@@ -8,6 +8,7 @@ import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
 import { ParkBacklogs } from '../../../src/features/leases/park-backlogs.job.js';
+import { ReadyReader } from '../../../src/store/claim/ready-reader.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 afterEach(() => expectConsistent(spool));
@@ -167,6 +168,33 @@ describe('Tasks with a key in the main lane', () => {
       return (await take(queue, 1)) === 'a';
     });
     expect((await here.queue(queue)).counts.ready).toBeGreaterThan(100);
+  });
+
+  it('keep their priority if they are parked between the two reads of a search for two types', async () => {
+    const queue = await here.makeQueue();
+    await withoutJobs(spool.application, async () => {
+      await here.enqueueBatch(queue, tasksOf('a', { type: 'mail' }));
+      await here.enqueueBatch(queue, repeat(40, { type: 'other', priority: 0 }));
+      const { id } = await here.enqueue(queue, { limitKey: 'b', type: 'report' });
+      await here.call('PATCH', `/v1/tasks/${id}`, { priority: 1 });
+      const readRange = ReadyReader.prototype.readRange;
+      let parking: Promise<unknown> | undefined;
+      const spy = jest.spyOn(ReadyReader.prototype, 'readRange').mockImplementation(async function (range) {
+        if (range.lane === '' && range.type !== undefined)
+          await (parking ??= spool.database.write(async (sql) => {
+            await sql.change("UPDATE tasks SET lane = 'b' WHERE id = ?", [id]);
+            await sql.change(
+              `INSERT INTO lanes (queue_id, lane, ready_priority, ready_at, id)
+               SELECT queue_id, lane, ready_priority, ready_at, id FROM tasks WHERE id = ?
+               ON DUPLICATE KEY UPDATE ready_priority = 1`,
+              [id],
+            );
+          }));
+        return await readRange.call(this, range);
+      });
+      expect(await take(queue, 1, { types: ['mail', 'report'] }).finally(() => spy.mockRestore())).toBe('b');
+      expect(parking).toBeDefined();
+    });
   });
 
   it('keep their priority while another replica is parking them', async () => {

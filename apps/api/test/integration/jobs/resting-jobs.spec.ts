@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { SchedulerRegistry } from '@nestjs/schedule';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
@@ -53,6 +54,15 @@ describe('Jobs without work', () => {
     await until('five checks', () => statements() >= 5);
     expect(statements()).toBeLessThanOrEqual(checks.mock.calls.length + 1);
     expect(runs.flatMap(({ mock }) => mock.calls)).toEqual([]);
+  });
+
+  it('are told so by a check whose answer is late, and by the next one too', async () => {
+    timers.set({ workCheckMs: 300 });
+    const distant = { read: (work) => pause(400).then(() => spool.database.read(work)) };
+    const check = new WorkCheck(distant);
+    const sets = new Map([['idle', [['FROM queues WHERE id = 0']]]]);
+    const [first, meanwhile] = await Promise.all([check.find(sets), check.find(sets)]);
+    expect([first, meanwhile, await check.find(sets)]).toEqual([[], ['idle'], []]);
   });
 
   it('find the work that another replica has committed, and then rest again', async () => {

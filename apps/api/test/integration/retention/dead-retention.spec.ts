@@ -1,8 +1,10 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
-import { byHand } from '@spool/test-bed/support/database-faults.js';
+import { byHand, countStatements } from '@spool/test-bed/support/database-faults.js';
 import { sweepOnce } from '@spool/test-bed/support/eventually.js';
-import { hourMs, setUpReplica } from '@spool/test-bed/support/task-calls.js';
+import { withoutJobs } from '@spool/test-bed/support/jobs.js';
+import { hourMs, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
 
 const { spool, here } = setUpReplica();
 const monthMs = 30 * 24 * hourMs;
@@ -51,5 +53,22 @@ describe('A dead task of two years', () => {
     );
     await sweepOnce(spool);
     expect(await here.statusOf(id)).toBe(404);
+  });
+});
+
+it('A pruning that has passed 1,000 dead tasks that their join keeps does not read them again at once', async () => {
+  const queue = await here.makeQueue({ retention: { deadMs: 1 } });
+  await here.call('POST', `/v1/queues/${queue}/tasks/batch`, {
+    tasks: repeat(1_000, { payload: 1 }),
+    join: { task: { payload: 0 } },
+  });
+  const tasks = await here.dequeue(queue, { max: 1_000 });
+  await withoutJobs(spool.application, async () => {
+    await here.fail(tasks, { retryable: false });
+    await pause(5);
+    await sweepOnce(spool);
+    const reads = countStatements(spool.database, /d.died_at < .* AND NOT/s);
+    await sweepOnce(spool);
+    expect([reads(), await here.statusOf(tasks[0].id)]).toEqual([0, 200]);
   });
 });
