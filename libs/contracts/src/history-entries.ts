@@ -1,4 +1,5 @@
 /** Puts the parts of a thread's history in one order, so that the strip, the page, the command and the export agree. */
+import { compareTaskIds } from './scalars.js';
 import type { ThreadEvent } from './thread-event.js';
 import type { StripGap, StripTask, ThreadStrip } from './thread-strip.js';
 import type { ThreadHistory, ThreadRun } from './thread.js';
@@ -8,9 +9,9 @@ export type HistoryEntry = ThreadRun | ThreadEvent;
 
 type Place = readonly [time: string, taskId: string];
 
-/** Times in responses have one length, and ids have no leading zeros. */
+/** Times in responses have one length, so they sort as text. */
 const oldestFirst = ([leftAt, leftId]: Place, [rightAt, rightId]: Place): number =>
-  Number(leftAt > rightAt) - Number(leftAt < rightAt) || Number(BigInt(leftId) - BigInt(rightId));
+  Number(leftAt > rightAt) - Number(leftAt < rightAt) || compareTaskIds(leftId, rightId);
 
 const afterAllTimes = '~';
 
