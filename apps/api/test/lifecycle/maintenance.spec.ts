@@ -205,7 +205,7 @@ describe('The program migrate', () => {
       expect([await isApart(), await migrate('down')]).toEqual([false, refusal]);
       await byHand(stored, 'UPDATE schema_floor SET payloads_from = NOW(3)');
       await until('the first payload apart', isApart);
-      expect(new Set((await calls.dequeue(queue, { max: 1_000 })).map((task) => task.payload))).toEqual(
+      expect(new Set((await calls.dequeue(queue, { max: 500 })).map((task) => task.payload))).toEqual(
         new Set([payload]),
       );
     } finally {

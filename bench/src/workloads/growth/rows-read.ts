@@ -87,11 +87,12 @@ const openJoin = (scene: Scene): Promise<void> =>
 
 /** Each case with its usual size. */
 const cases = {
-  // Each key has a more urgent task of another type.
+  // Each key has a more urgent task of another type. The first keys have no other, so the claim looks up its keys.
   'urgent-keys': [
     900,
     async (scene) => {
       const { queue, count } = scene;
+      await queue.enqueue(100, (index) => ({ limitKey: `first-${index}`, type: 'report' }), 0);
       await queue.enqueue(count, (index) => ({ limitKey: `key-${index}`, type: 'report' }), 0);
       await queue.enqueue(count, (index) => ({ limitKey: `key-${index}`, type: 'mail' }));
       return await rowsOf(scene, () => queue.dequeue(50, ['mail']));
@@ -158,7 +159,18 @@ const cases = {
 } satisfies Record<string, readonly [number, (scene: Scene) => Promise<number>]>;
 
 const names = Object.keys(cases) as (keyof typeof cases)[];
-const filledTables = ['dead_tasks', 'thread_holds', 'audit_log', 'join_counts', 'join_tasks', 'joins'];
+const filledTables = [
+  'tasks',
+  'lanes',
+  'counters',
+  'threads',
+  'dead_tasks',
+  'thread_holds',
+  'audit_log',
+  'join_counts',
+  'join_tasks',
+  'joins',
+];
 
 export const rowsRead: Workload<SpoolSide> = {
   question: 'How many rows does the database read at a usual size, and at ten times that size?',

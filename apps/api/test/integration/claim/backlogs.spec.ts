@@ -357,6 +357,7 @@ it('R20: the job locks no task that another replica has parked, because claims w
 
 it('R20: a typed dequeue reads the lanes of its keys once, although each has a more urgent task', async () => {
   const queue = await here.makeQueue();
+  await fill(queue, 100, (index) => ({ limitKey: `first-${index}`, type: 'report', priority: 0 }));
   await fill(queue, 900, (index) => ({ limitKey: `key-${index}`, type: 'report', priority: 0 }));
   await fill(queue, 900, (index) => ({ limitKey: `key-${index}`, type: 'mail' }));
   const reads = countStatements(spool.database, /FROM lanes FORCE INDEX \(PRIMARY\) WHERE lane IN/);

@@ -62,9 +62,9 @@ it('A pruning that has passed 1,000 dead tasks that their join keeps does not re
     tasks: repeat(1_000, { payload: 1 }),
     join: { task: { payload: 0 } },
   });
-  const tasks = await here.dequeue(queue, { max: 1_000 });
+  const tasks = [...(await here.dequeue(queue, { max: 500 })), ...(await here.dequeue(queue, { max: 500 }))];
   await withoutJobs(spool.application, async () => {
-    await here.fail(tasks, { retryable: false });
+    for (const half of [tasks.slice(0, 500), tasks.slice(500)]) await here.fail(half, { retryable: false });
     await pause(5);
     await sweepOnce(spool);
     const reads = countStatements(spool.database, /d.died_at < .* AND NOT/s);
