@@ -4,6 +4,7 @@ import type { SideName } from '../sides/catalogue.js';
 export const comparedRates = {
   enqueue: '1,000 threads: enqueue, 64 callers',
   process: '1,000 threads: process a backlog',
+  processLarge: '1,000 threads: the same with 20 KB',
   endToEnd: '1,000 threads: end to end',
   manyQueues: '1,000 threads: end to end, 20 queues',
   loneEnqueue: 'One thread: enqueue, one caller',

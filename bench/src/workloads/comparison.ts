@@ -18,6 +18,7 @@ const oneThread: Traffic = { tasks: 500, threads: 1, queues: 1 };
 
 const variants = [
   'backlog',
+  'large-backlog',
   'end-to-end',
   'queues',
   'thread-backlog',
@@ -29,6 +30,13 @@ type Measure = (run: Comparison, size: number) => Promise<SizedReading[]>;
 
 const measures: Readonly<Record<(typeof variants)[number], Measure>> = {
   backlog: (run, size) => run.withBacklog(comparedRates.enqueue, comparedRates.process, backlog, size),
+  'large-backlog': (run, size) =>
+    run.withBacklog(
+      '1,000 threads: enqueue 20 KB',
+      comparedRates.processLarge,
+      { ...manyThreads, payloadBytes: 20_000 },
+      size,
+    ),
   'end-to-end': (run, size) => run.endToEnd(comparedRates.endToEnd, manyThreads, size),
   queues: (run, size) => run.endToEnd(comparedRates.manyQueues, { ...manyThreads, queues: 20 }, size),
   'thread-backlog': (run, size) =>
