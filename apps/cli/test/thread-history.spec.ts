@@ -15,7 +15,8 @@ const here = new TaskCalls(spool.call);
 const cli = commandLineOf(spool);
 const folder = setUpFolder();
 const run = (...given: string[]) => cli.run(given);
-const historyOf = (threadId: string) => here.read(threadHistory, `/v1/threads/${threadId}/history`);
+const historyOf = (threadId: string) =>
+  here.read(threadHistory, `/v1/threads/${threadId}/history?summary=true`);
 
 /** An idle thread, whose tasks have completed, died and been restarted, been deleted, and completed. */
 const makeThread = async () => {

@@ -10,6 +10,7 @@ import { nextStep } from './explanation.js';
 import { deadTaskGone, holdRootCause, taskAttempt, taskError, taskSummary } from './task.js';
 import { historySummary, threadEvent } from './thread-event.js';
 import { timestampIn, timestampOut } from './time.js';
+import { booleanText } from './task-query.js';
 
 /** A member in a queue that the caller may not read. */
 export const hiddenMember = z.object({ hidden: z.literal(true) });
@@ -92,8 +93,11 @@ export const threadQuery = z.strictObject({
 });
 export type ThreadQuery = z.output<typeof threadQuery>;
 
-const historyFrom = {
+const ofHistory = {
   from: timestampIn.optional().describe('Leaves out the attempts and events before this time.'),
+  summary: booleanText
+    .optional()
+    .describe('With true, the response counts how the tasks of the thread have ended.'),
 };
 /** Selects the threads of one queue, for queues with `threadScope: "queue"`. */
 export const threadScopeQuery = z.strictObject({ queue: queueName.optional() });
@@ -103,9 +107,9 @@ export const memberQuery = z.strictObject({ queue: queueName.optional(), ...pagi
 export const memberByThreadQuery = z.strictObject({ threadId, queue: queueName.optional(), ...paging });
 export type MemberByThreadQuery = z.output<typeof memberByThreadQuery>;
 /** The query of a thread's history by path. */
-export const historyQuery = memberQuery.extend(historyFrom);
+export const historyQuery = memberQuery.extend(ofHistory);
 /** The same by query alone. */
-export const historyByThreadQuery = memberByThreadQuery.extend(historyFrom);
+export const historyByThreadQuery = memberByThreadQuery.extend(ofHistory);
 export type HistoryByThreadQuery = z.output<typeof historyByThreadQuery>;
 
 /** A run of a thread: one attempt of one of its tasks. */
@@ -135,7 +139,9 @@ export const threadHistory = z.object({
     .describe(
       `What else happened in the time that this page covers, newest first. \`limit\` counts only the attempts, but a page ends early after ${limits.listItems} events.`,
     ),
-  summary: historySummary.optional().describe('Present on the first page. `from` does not narrow it.'),
+  summary: historySummary
+    .optional()
+    .describe('Present on the first page if you ask for it. `from` does not narrow it.'),
   lookedBackTo: timestampOut
     .nullable()
     .describe(

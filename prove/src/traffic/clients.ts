@@ -460,7 +460,7 @@ export class ApiReader {
         nextCursor: read.nextCursor,
       };
     };
-    const entries = await this.all({ parse }, '/v1/thread-history', { queue, threadId });
+    const entries = await this.all({ parse }, '/v1/thread-history', { queue, threadId, summary: 'true' });
     return { entries, summary };
   }
 

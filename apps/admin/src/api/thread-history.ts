@@ -52,7 +52,8 @@ export const useThreadHistory = ({ threadId, queue }: ThreadKey) => {
   const fetchPage = (
     query: { cursor?: string | undefined; from?: string | undefined },
     signal: AbortSignal,
-  ) => client.threads.history(threadId, { queue, limit: limits.listItems, ...query }, { signal });
+  ) =>
+    client.threads.history(threadId, { queue, limit: limits.listItems, summary: true, ...query }, { signal });
   const pages = useInfiniteQuery({
     queryKey: keyOf('pages'),
     queryFn: ({ pageParam, signal }) => fetchPage({ cursor: pageParam }, signal),

@@ -39,6 +39,7 @@ const deadFilter = {
   threadId: 'customer-42',
   type: 'send-webhook',
   errorType: 'Broken',
+  limitKey: 'acme',
   tag: 'order:4711',
   group: '0123456789abcdef',
   groups: '0123456789abcdef,fedcba9876543210',
@@ -211,11 +212,11 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
   },
   listThreadHistory: {
     params: { threadId: 'customer-42' },
-    query: { queue: 'orders', from: span.from, ...paged },
+    query: { queue: 'orders', from: span.from, summary: 'true', ...paged },
   },
   listThreadHistoryByQuery: {
     required: { threadId: 'customer-42' },
-    query: { threadId: 'customer-42', queue: 'orders', from: span.from, ...paged },
+    query: { threadId: 'customer-42', queue: 'orders', from: span.from, summary: 'true', ...paged },
   },
   listThreadStrips: { query: { show: 'active', queue: 'orders', prefix: 'customer-', ...paged } },
   getThreadStrip: {

@@ -45,7 +45,11 @@ export class ThreadHistoryService {
    * A page of a thread's history in the caller's queues, newest first. A run is listed for as long as its task is
    * retained, even after the thread has ended. Throws `queue_not_found`.
    */
-  list(query: HistoryByThreadQuery, caller: Caller, reads: Reads): Promise<ThreadHistory> {
+  list(
+    { summary: isCounted, ...query }: HistoryByThreadQuery,
+    caller: Caller,
+    reads: Reads,
+  ): Promise<ThreadHistory> {
     const page = this.cursors.page('thread-history', query, [
       timeValue,
       idValue,
@@ -71,7 +75,7 @@ export class ThreadHistoryService {
           rows: limits.listItems + 1,
         }),
         page.after === null ? readEarliestWaiting(sql, threadKey, queueIds) : turnOf(page.after),
-        page.after === null ? readSummary(sql, parts, queues) : undefined,
+        isCounted === true && page.after === null ? readSummary(sql, parts, queues) : undefined,
       ]);
       const runs = await markOvertakes(sql, running === null ? ended : [running, ...ended], later);
       const last = lastOfPage(runs, events, query.limit);

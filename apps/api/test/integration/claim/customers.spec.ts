@@ -103,8 +103,11 @@ describe('R20: limit keys take turns', () => {
       await here.enqueueBatch(queue, tasksOf('abcdefghij'.repeat(100), { ttlMs: 1_000 }));
       const live = await here.enqueueBatch(queue, tasksOf('abcdefghij'));
       await pause(1_050);
-      const locks = countStatements(spool.database, /t\.payload FROM/);
-      expect([idsOf(await here.dequeue(queue, { max: 10 })), locks() < 4]).toEqual([idsOf(live), true]);
+      const locks = countStatements(spool.database, /FOR UPDATE\), t\.payload\)/);
+      expect([idsOf(await here.dequeue(queue, { max: 10 })), locks() > 0 && locks() < 4]).toEqual([
+        idsOf(live),
+        true,
+      ]);
     });
   });
 

@@ -419,7 +419,7 @@ it('a queue without limits finds fewer tasks than are wanted with one packet, an
   timers.hold('nextPoll');
   const queue = await makeQueue();
   await withoutJobs(spool.application, async () => {
-    const packets = countStatements(spool.database, /, t\.payload FROM|leases_by_queue|INTO lanes/);
+    const packets = countStatements(spool.database, /FOR UPDATE\), t\.payload\)|leases_by_queue|INTO lanes/);
     await here.enqueue(queue);
     await here.complete(await here.dequeue(queue, { max: 10 }));
     expect(packets()).toBe(1);

@@ -195,7 +195,7 @@ describe('A cancelled task (R26)', () => {
     const outside = await holdOpen(spool, 'SELECT id FROM finished_tasks WHERE id = ? FOR UPDATE', [ids[75]]);
     const restore = await elsewhere.create({ action: 'restore', filter: { queue } });
     try {
-      await outside.untilBlocked('SELECT %f.id, f.queue_id, f.state, f.settled_token');
+      await outside.untilBlocked('SELECT %f.id, f.queue_id, f.thread_id, f.state, f.settled_token');
       await operations.command(id, 'undo');
       await outside.untilBlocked(loserWaitsAt);
     } finally {

@@ -136,9 +136,17 @@ describe('The search for a mark', () => {
 
 describe('R8: the text of a task', () => {
   it.each([
-    ['a deletion', (ids: string[]) => here.delete(ids).then(() => run(PruneQuotes))],
-    ['an erasure', (_ids: string[], tag: string) => operations.run({ action: 'erase', filter: { tag } })],
-  ])('is in no table and no response after %s, except in deduplication keys', async (_, remove) => {
+    [
+      'a deletion, except in deduplication keys and in what a history hides',
+      (ids: string[]) => here.delete(ids).then(() => run(PruneQuotes)),
+      ['task_events.limit_key', 'task_events.tags', 'task_events.type'],
+    ],
+    [
+      'an erasure, except in deduplication keys',
+      (_ids: string[], tag: string) => operations.run({ action: 'erase', filter: { tag } }),
+      [],
+    ],
+  ])('is in no table and no response after %s', async (_, remove, ofEvents) => {
     const [mark, tag] = [newMark(), freshName('customer')];
     const planted = await plant(mark, tag);
     await untilProblems((text) => text.includes(mark));
@@ -161,8 +169,12 @@ describe('R8: the text of a task', () => {
     await remove(planted.id, tag);
     await flush();
 
-    expect(await columnsWith(spool, mark)).toEqual(['dedup_keys.dedup_key']);
+    expect(await columnsWith(spool, mark)).toEqual(['dedup_keys.dedup_key', ...ofEvents]);
     await untilProblems((text) => !text.includes(mark));
+    await until(
+      'a new count of the keys',
+      async () => !JSON.stringify((await spool.call('GET', '/v1/limit-keys')).body).includes(mark),
+    );
     expect(await routesWith(spool, mark, planted)).toEqual([]);
   });
 

@@ -210,7 +210,7 @@ const steps: Record<
 const stepNames = Object.entries(steps).flatMap(([name, { weight = 1 }]) => Array(weight).fill(name));
 
 const readHistory = async (threadId: string, limit: number) => {
-  const path = `/v1/threads/${threadId}/history?limit=${limit}`;
+  const path = `/v1/threads/${threadId}/history?summary=true&limit=${limit}`;
   const pages = [await admin.read(threadHistory, path)];
   for (let cursor; (cursor = pages.at(-1).nextCursor);)
     pages.push(await admin.read(threadHistory, `${path}&cursor=${cursor}`));

@@ -27,7 +27,7 @@ const strict = { retryOrder: 'block', onDeath: 'hold' } as const;
 const secret = { type: 'SecretError', message: 'secret card 4242' };
 
 const historyOf = (threadId: string, query = '', calls = here) =>
-  calls.read(threadHistory, `/v1/threads/${threadId}/history${query}`);
+  calls.read(threadHistory, `/v1/threads/${threadId}/history?summary=true${query.replace('?', '&')}`);
 /** The events of a thread, oldest first. */
 const eventsOf = async (threadId: string) => (await historyOf(threadId)).events.toReversed();
 const kindsOf = async (threadId: string) => (await eventsOf(threadId)).map(({ kind }) => kind);

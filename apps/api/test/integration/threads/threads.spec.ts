@@ -411,7 +411,6 @@ describe('The history of a thread', () => {
     expect(await historyOf(freshName('nobody'))).toEqual({
       items: [],
       events: [],
-      summary: expect.objectContaining({ completed: 0, notCompleted: 0 }),
       nextCursor: null,
       lookedBackTo: null,
     });

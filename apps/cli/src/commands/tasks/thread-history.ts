@@ -96,7 +96,7 @@ export const printHistory = async (
 ): Promise<void> => {
   const { client, output } = context;
   const read = (paging: { readonly limit: number; readonly cursor?: string }) =>
-    client.threads.history(id, { queue: options.queue, ...paging });
+    client.threads.history(id, { queue: options.queue, summary: true, ...paging });
   if (!output.isJson)
     return await printList(context, columns, options, async (paging) => {
       const page = await read(paging);
@@ -126,7 +126,7 @@ export const exportHistory = async (
   const parts = async function* (): AsyncGenerator<string> {
     let cursor: string | undefined;
     do {
-      const query = { queue: options.queue, limit: limits.listItems, cursor };
+      const query = { queue: options.queue, limit: limits.listItems, summary: true, cursor };
       const page = await whenAllowed(context, () => client.threads.history(id, query));
       const lines = entriesOf(page).map((entry) => historyLineOf(entry, format));
       records += lines.length;

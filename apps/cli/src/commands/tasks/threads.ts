@@ -90,7 +90,7 @@ const explainIdle = async (
 ): Promise<never> => {
   const { client, output } = context;
   if (output.isJson || !isNotFound(error)) throw error;
-  const history = await client.threads.history(id, { queue, limit: limits.defaultListItems });
+  const history = await client.threads.history(id, { queue, limit: limits.defaultListItems, summary: true });
   const hold = await readHold(context, id, { queue });
   if (entriesOf(history).length === 0 && !hold) {
     const hint = queue === undefined ? ', or add --queue if its queue has threadScope "queue"' : '';
