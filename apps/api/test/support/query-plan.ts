@@ -1,6 +1,7 @@
 import { jest } from '@jest/globals';
 import { DataSource } from 'typeorm';
 import type { Sql } from '../../src/database/pipelined-session.js';
+import { payloadOf } from '../../src/store/tasks/payloads.js';
 
 /** A statement as a store function would send it. */
 export interface RecordedStatement {
@@ -73,11 +74,14 @@ const isInsertTarget = (row: ExplainRow): boolean => row.select_type === 'INSERT
 /** A loose index scan reads a few entries a group. */
 const isSkipped = (row: ExplainRow): boolean => row.Extra?.includes('Using index for group-by') === true;
 
+/** MySQL evaluates a derived table with `LIMIT 1` while it plans, and may then know that a join reads no row. */
+const isNeverRead = (row: ExplainRow): boolean => row.Extra === 'Impossible ON condition';
+
 /** Parses the rows of EXPLAIN. Rows without a table need no read. */
 export const readPlan = (rows: readonly ExplainRow[]): QueryPlan => ({
   sorts: rows.some((row) => row.Extra?.includes('Using filesort') === true),
   steps: rows.flatMap((row) =>
-    row.table === null || isDerived(row) || isInsertTarget(row)
+    row.table === null || isDerived(row) || isInsertTarget(row) || isNeverRead(row)
       ? []
       : [
           {
@@ -89,8 +93,12 @@ export const readPlan = (rows: readonly ExplainRow[]): QueryPlan => ({
   ),
 });
 
-/** A locking statement reads its derived tables without locks, unless one of them asks for locks itself. */
-const locksDerivedTables = (text: string): boolean => /FOR UPDATE\s*\)/.test(text);
+/**
+ * A locking statement reads its derived tables without locks, unless one of them asks for locks itself. The subquery
+ * of a payload is no derived table.
+ */
+const locksDerivedTables = (text: string): boolean =>
+  /FOR UPDATE\s*\)/.test(text.replaceAll(payloadOf('t', 'FOR UPDATE'), ''));
 
 /** Reads the plan of a statement from the server, without derived tables that it reads without locks. */
 export const explain = async (sql: Sql, { text, parameters }: RecordedStatement): Promise<QueryPlan> => {

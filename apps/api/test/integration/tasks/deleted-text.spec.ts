@@ -137,16 +137,19 @@ describe('The search for a mark', () => {
 describe('R8: the text of a task', () => {
   it.each([
     [
-      'a deletion, except in deduplication keys and in what a history hides',
+      'a deletion, except in deduplication keys and in the history of its thread',
       (ids: string[]) => here.delete(ids).then(() => run(PruneQuotes)),
       ['task_events.limit_key', 'task_events.tags', 'task_events.type'],
+      // They show the type.
+      ['getThreadStrip', 'listThreadHistory', 'listThreadHistoryByQuery', 'listThreadStrips'],
     ],
     [
       'an erasure, except in deduplication keys',
       (_ids: string[], tag: string) => operations.run({ action: 'erase', filter: { tag } }),
       [],
+      [],
     ],
-  ])('is in no table and no response after %s', async (_, remove, ofEvents) => {
+  ])('is in no table and no response after %s', async (_, remove, ofEvents, ofHistory) => {
     const [mark, tag] = [newMark(), freshName('customer')];
     const planted = await plant(mark, tag);
     await untilProblems((text) => text.includes(mark));
@@ -175,7 +178,7 @@ describe('R8: the text of a task', () => {
       'a new count of the keys',
       async () => !JSON.stringify((await spool.call('GET', '/v1/limit-keys')).body).includes(mark),
     );
-    expect(await routesWith(spool, mark, planted)).toEqual([]);
+    expect(await routesWith(spool, mark, planted)).toEqual(ofHistory);
   });
 
   it('goes with its queue, and a new queue of that name has its own error groups', async () => {

@@ -262,8 +262,8 @@ export const statementNotes: readonly StatementNote[] = [
   },
   {
     name: 'read-payload',
-    file: 'store/dead-tasks/dead-tasks.ts',
-    pattern: /^SELECT d\.id, d\.payload /,
+    file: 'store/tasks/payloads.ts',
+    pattern: /^SELECT t\.id, IF\(t\.payload = ''/,
     sentence: 'Reads the payload for the copy (R9).',
   },
   {
