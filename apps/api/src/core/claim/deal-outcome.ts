@@ -36,9 +36,6 @@ export const noteDeal = (
   }
   const hasUnparked = main.hasMore || main.hasSkippedKeys || [...main.byKey.values()].flat().some(isLeft);
   if (hasUnparked) cache.noteBacklog(queue.id);
-  const state = cache.rings.of(queue.id, types);
-  state.hasMetKeys = fronts.length > 0 || keys.hasRefused || main.backlog.tasks.length === 0;
-  state.hasShortLanes = fronts.some(({ hasMore }) => !hasMore);
   const isEmpty =
     !hasUnparked &&
     !keys.hasRefused &&
@@ -50,7 +47,7 @@ export const noteDeal = (
     const startedIds = new Set(idsOf(started));
     const hasStarted = ({ id }: FoundEntry): boolean => startedIds.has(id);
     advance(
-      state.cursor,
+      cache.cursors.of(queue.id, types),
       dealt.filter(({ task }) => hasStarted(task)),
       placeAt(nowMs, Infinity),
     );

@@ -4,10 +4,9 @@ import { indexBy } from '../../shared/collections.js';
 import { type Lane, ringFront, type RingPosition } from '../../store/claim/lanes.js';
 import { firstPosition } from '../../store/claim/ready-index.js';
 import type { FoundEntry, ReadyFilter } from '../../store/claim/ready-ranges.js';
-import type { RingState } from '../replica/ring-states.js';
 import type { DealRequest } from './deal-request.js';
 import { KeyFront, LaneReads, priorityOf } from './lane-reads.js';
-import { lanesPerPage, openLanes, readLanes, type LanePage } from './open-lanes.js';
+import { lanesPerPage, openLanes, readLanes } from './open-lanes.js';
 import { admit } from './rooms.js';
 
 const spareLanes = 10;
@@ -22,39 +21,28 @@ export class KeyFronts {
   frontier: RingPosition | undefined = ringFront;
   private walk: AsyncGenerator<Lane[]> | undefined;
   private hasMetOtherTypes = false;
-  private readonly state: RingState;
   private readonly takenByKey: ReadonlyMap<string | null, readonly unknown[]>;
 
   constructor(
     private readonly request: DealRequest,
     private readonly skippedIds: ReadonlySet<string>,
   ) {
-    this.state = request.cache.rings.of(request.queue.id, request.types);
     this.takenByKey = Map.groupBy(request.taken, ({ limitKey }) => limitKey);
     for (const lane of request.filled) this.frontOf(lane);
   }
 
-  /** Sends the first reads of the ring at once, so that they share a packet with the caller's read of the main lane. */
+  /** Sends the first read of the ring at once, so that it shares a packet with the caller's read of the main lane. */
   async start(): Promise<void> {
-    const { request, state } = this;
-    const { types, room, wanted, onPage } = request;
+    const { request } = this;
+    const { cache, queue, types, room, wanted, onPage } = request;
     const entries = Math.max(wanted + spareLanes, room.dependsOnKeys ? lanesPerPage.first : 0);
-    const { cursor, longPriority: priority = -1 } = state;
-    const round = cursor.get(priority);
-    // The start of a long ring has the deleted rows of all lanes that were closed lately, so it is read only when needed.
-    const only = round === undefined || room.dependsOnKeys ? {} : { beforePriority: priority };
-    const [first, ahead] = await Promise.all([
-      readLanes(request, ringFront, entries, only),
-      round && readLanes(request, { priority, ...round.after }, entries),
+    const [front] = await Promise.all([
+      readLanes(request, ringFront, entries),
       admit(request, request.filled),
     ]);
-    const isPartial = only.beforePriority !== undefined;
-    const front = isPartial ? await afterUrgent(request, first, priority, entries) : first;
-    const isLong = front.unreadPriority === undefined ? front.hasMore : ahead?.hasMore === true;
-    state.longPriority = isLong ? (front.unreadPriority ?? front.lanes[0]?.priority) : undefined;
     this.walk = openLanes(request, front, wanted, {
       types,
-      ring: { cursor, entries, ahead },
+      ring: { cursor: cache.cursors.of(queue.id, types), entries },
       countRead: () => this.count(({ tasks, isFiltered }) => tasks.length > 0 || isFiltered),
       countFound: () => this.count(({ tasks }) => tasks.length > 0),
       onPage: (lanes) => {
@@ -114,7 +102,6 @@ export class KeyFronts {
     const reads = new LaneReads(this.request, filter, {
       isMany: counts.size > fewLanes && !cache.bookmarks.isPurgeBehind,
       hasMetOtherTypes: this.hasMetOtherTypes,
-      checksEnd: this.state.hasShortLanes,
       skippedIds: this.skippedIds,
     });
     const reading = Array.from(counts, async ([limitKey, count]) => {
@@ -142,17 +129,6 @@ export class KeyFronts {
     return [...this.byKey.values()].filter(isCounted).length;
   }
 }
-
-/** The start of the ring, after a read of only the lanes that are more urgent than `priority`. */
-const afterUrgent = (
-  request: DealRequest,
-  urgent: LanePage,
-  priority: number,
-  entries: number,
-): Promise<LanePage> =>
-  urgent.lanes.length > 0
-    ? readLanes(request, ringFront, entries)
-    : Promise.resolve({ ...urgent, hasMore: true, unreadPriority: priority });
 
 /** A task can be in both lists, for example if it was parked between their reads. */
 const union = (left: readonly FoundEntry[], right: readonly FoundEntry[]): FoundEntry[] =>

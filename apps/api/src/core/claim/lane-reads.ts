@@ -47,8 +47,6 @@ interface Circumstances {
   /** Whether so many lanes are read that lookups are cheaper than ranges. */
   readonly isMany: boolean;
   readonly hasMetOtherTypes: boolean;
-  /** Among long lanes, the lookup of a lane's end is left out. The next visit finds such a lane empty. */
-  readonly checksEnd: boolean;
   readonly skippedIds: ReadonlySet<string>;
 }
 
@@ -84,13 +82,13 @@ export class LaneReads {
     if (isPlain && !hasMetOtherTypes && !front.isFiltered && (isLookup || !front.isRead)) {
       const reading = isLookup
         ? this.lookUp(front, count, isCertain)
-        : this.readRange(front, count, isCertain, { skipsExpired });
+        : this.readRange(front, count, { skipsExpired });
       return { isFiltered: false, ...(await reading) };
     }
     const reading =
       isLookup && types !== undefined && types.list.length <= fewTypes
         ? this.lookUpTypes(front, count, types.list)
-        : this.readRange(front, count, false, { ...this.filter, refusedKeys: undefined });
+        : this.readRange(front, count, { ...this.filter, refusedKeys: undefined });
     return { isFiltered: true, ...(await reading) };
   }
 
@@ -106,7 +104,6 @@ export class LaneReads {
       limitKey,
       entries,
       excludedIds: idsOf(tasks),
-      checksEnd: this.circumstances.checksEnd,
       priority: isCertain && locks !== undefined ? unreadPriority : undefined,
     });
   }
@@ -128,7 +125,6 @@ export class LaneReads {
           type,
           entries,
           excludedIds,
-          checksEnd: false,
         }),
       ),
     );
@@ -137,20 +133,13 @@ export class LaneReads {
   }
 
   /**
-   * A long read locks exactly the tasks that are needed. A short one reads a task more, which tells whether the claim
-   * empties the lane. A lane may begin with thousands of locked tasks, so the reads grow with what was skipped.
+   * Reads one task more than is needed, which tells whether the claim empties the lane. A lane may begin with thousands
+   * of locked tasks, so the reads grow with what was skipped.
    */
-  private async readRange(
-    front: KeyFront,
-    count: number,
-    isCertain: boolean,
-    given: ReadyFilter,
-  ): Promise<Front> {
-    const { reader, queue, cache, locks } = this.request;
-    const isLocking = isCertain && locks !== undefined && count > maxFront.entries;
-    const filter = isLocking ? { ...given, locking: { locks, priority: front.unreadPriority } } : given;
+  private async readRange(front: KeyFront, count: number, filter: ReadyFilter): Promise<Front> {
+    const { reader, queue, cache } = this.request;
     const skipped = front.tasks.filter(({ id }) => this.circumstances.skippedIds.has(id)).length;
-    const entries = isLocking ? count : count + 1 + skipped;
+    const entries = count + 1 + skipped;
     const after = !front.isRead && cache.bookmarks.isPurgeBehind ? this.startOf(front) : front.after;
     const tasks = await reader.search({ queueId: queue.id, lane: front.limitKey, after, entries, filter });
     return { tasks, hasMore: tasks.length === entries, isLocked: false };

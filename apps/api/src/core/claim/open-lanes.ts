@@ -3,7 +3,6 @@ import { isInRound, type Round } from '@spool/thread-engine';
 import {
   compareInRing,
   type Lane,
-  type LaneStep,
   ringFront,
   type RingPosition,
   waitRateOf,
@@ -25,16 +24,12 @@ export interface LanePage {
   readonly after: RingPosition;
   readonly lanes: readonly Lane[];
   readonly hasMore: boolean;
-  /** Set on a page that stands for the unread start of the ring: no lane is more urgent than this. */
-  readonly unreadPriority?: number;
 }
 
 interface RingWalk {
   readonly cursor: ReadonlyMap<number, Round>;
   /** The size of a first page. */
   readonly entries: number;
-  /** The page that follows the cursor of one priority, if the caller has read it. */
-  readonly ahead?: LanePage | undefined;
 }
 
 interface LaneWalk {
@@ -54,10 +49,10 @@ export const readLanes = async (
   { reader, queue }: QueueRoom,
   after: RingPosition,
   entries: number,
-  only: Pick<LaneStep, 'keys' | 'beforePriority'> = {},
+  keys?: readonly string[],
 ): Promise<LanePage> => {
-  const step = { queueId: queue.id, after, entries, waitRate: waitRateOf(queue), ...only };
-  const lanes = only.keys?.length === 0 ? [] : await reader.findLanes(step);
+  const step = { queueId: queue.id, after, entries, waitRate: waitRateOf(queue), keys };
+  const lanes = keys?.length === 0 ? [] : await reader.findLanes(step);
   return { after, lanes, hasMore: lanes.length === entries };
 };
 
@@ -93,12 +88,10 @@ const pagesInRing = async function* (
   const pageAfter = async (start: LanePage, after: RingPosition): Promise<LanePage> => {
     if (!start.hasMore)
       return { after, lanes: start.lanes.filter((lane) => compareInRing(lane, after) > 0), hasMore: false };
-    return ring.ahead && compareInRing(ring.ahead.after, after) === 0
-      ? ring.ahead
-      : await read(after, ring.entries);
+    return await read(after, ring.entries);
   };
   for (let start = front; ;) {
-    const priority = start.unreadPriority ?? start.lanes[0]?.priority;
+    const priority = start.lanes[0]?.priority;
     if (priority === undefined) return;
     const round = ring.cursor.get(priority);
     const hasPriority = (lane: Lane): boolean => lane.priority === priority;
@@ -106,7 +99,6 @@ const pagesInRing = async function* (
       round !== undefined && hasPriority(lane) && isInRound(round, lane);
     if (round !== undefined)
       yield* lanesWhile(await pageAfter(start, { priority, ...round.after }), isAhead, read, ring);
-    if (start.unreadPriority !== undefined) start = await read({ ...start.after, priority }, ring.entries);
     const others = lanesWhile(start, hasPriority, read, ring);
     let next = await others.next();
     for (; next.done !== true; next = await others.next()) yield next.value.filter((lane) => !isAhead(lane));
@@ -143,7 +135,7 @@ export const openLanes = async function* (
     if (types !== undefined && isOftenInVain()) await narrow(isSparse() ? 'complete' : 'thorough');
     if (keys === undefined) return await readLanes(queueRoom, after, entries);
     // No index has these lanes in the order of the ring, so a read of one page would cost as much as this one.
-    ofKeys ??= await readLanes(queueRoom, ringFront, keys.size, { keys: [...keys] });
+    ofKeys ??= await readLanes(queueRoom, ringFront, keys.size, [...keys]);
     const lanes = ofKeys.lanes.filter((lane) => compareInRing(lane, after) > 0).slice(0, entries);
     return { after, lanes, hasMore: lanes.length === entries };
   };

@@ -13,22 +13,17 @@ export interface FrontLocks {
 }
 
 /**
- * The condition that the index entry `task` is not locked by another transaction. The index is read without a lock, and
- * the task is then locked by its primary key, as in every claim. A task that the claim may not take matches without a
- * lock, so the read never runs on through many of them.
+ * The condition that the index entry `m` is not locked by another transaction. The index is read without a lock, and
+ * the task is then locked by its primary key, as in every claim. A task that the claim may not take, or whose priority
+ * is not `j.priority`, matches without a lock. So the read never runs on through many of them.
  */
-export const isLockedIfWanted = (
-  task: string,
-  [priority, ...ofPriority]: Condition,
-  locks: FrontLocks,
-): Condition => {
+export const isLockedIfWanted = (locks: FrontLocks): Condition => {
   const [isOfType, ...types] = locks.types === undefined ? ['TRUE'] : typeCondition(locks.types.list);
   return [
-    `IF(${task}.ready_priority = ${priority} AND ${task}.ready_at <= NOW(3) AND ${task}.payload_bytes <= ?
-      AND (${task}.expiry IS NULL OR ${task}.expiry > NOW(3)) AND ${isOfType},
-      (SELECT l.id FROM tasks l FORCE INDEX (PRIMARY) WHERE l.id = ${task}.id AND l.ready_at IS NOT NULL
+    `IF(m.ready_priority = j.priority AND m.ready_at <= NOW(3) AND m.payload_bytes <= ?
+      AND (m.expiry IS NULL OR m.expiry > NOW(3)) AND ${isOfType},
+      (SELECT l.id FROM tasks l FORCE INDEX (PRIMARY) WHERE l.id = m.id AND l.ready_at IS NOT NULL
         FOR UPDATE SKIP LOCKED) IS NOT NULL, TRUE)`,
-    ...ofPriority,
     locks.maxPayloadBytes,
     ...types,
   ];

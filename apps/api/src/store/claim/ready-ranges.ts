@@ -1,11 +1,10 @@
-/** The statements of a search for ready tasks (see `ready-search.ts`). They take no lock, unless `locking` is set. */
+/** The statements of a search for ready tasks (see `ready-search.ts`). They take no lock. */
 import { comparePositions, type ReadyPosition, suspectLapses } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { textOrNull } from '../sql/column-values.js';
 import { rowTable, sortedBytes } from '../sql/key-lists.js';
 import { type Condition, type Prepared, unionOf, valuesOf, whereOf } from '../sql/statements.js';
 import { isUnexpired, isUnexpiredIn } from '../tasks/expiry-checks.js';
-import { type FrontLocks, isLockedIfWanted } from './front-locks.js';
 import {
   everyPriority,
   firstPosition,
@@ -32,8 +31,6 @@ export interface ReadyFilter {
   readonly expiryMarginMs?: number | undefined;
   /** The limit keys whose tasks the search skips. */
   readonly refusedKeys?: readonly string[] | undefined;
-  /** If set, the search locks the wanted tasks of this priority, and skips those that others have locked. */
-  readonly locking?: { readonly locks: FrontLocks; readonly priority: number };
 }
 
 /** The first `entries` ready tasks of one type, or of all types, in one lane. The types of `filter` do not apply. */
@@ -88,8 +85,6 @@ export const selectRange = (range: ReadyRange, part: number): Prepared => {
   if (before !== undefined) conditions.push([isBeforePosition, ...positionValues(before)]);
   if (bookmark !== undefined) conditions.push([isAtBookmark, ...bookmark.map((atMs) => new Date(atMs))]);
   if (after !== firstPosition) conditions.push([isAfterPosition, ...positionValues(after)]);
-  if (filter.locking)
-    conditions.push(isLockedIfWanted('t', ['?', filter.locking.priority], filter.locking.locks));
   const scan =
     skipping.length > 0 ? '/* scan: refused keys until they are parked, suspects, expired tasks */' : '';
   return [
