@@ -25,6 +25,7 @@ export class CheckSchema implements Job {
   readonly name = 'check-schema';
   readonly intervalMs = 1_000;
 
+  // oxlint-disable-next-line max-params -- Nest injects each of them.
   constructor(
     private readonly database: Database,
     private readonly transactions: TaskTransactions,

@@ -180,7 +180,7 @@ describe('Tasks with a key in the main lane', () => {
       await here.enqueueBatch(queue, repeat(40, { type: 'other', priority: 0 }));
       const { id } = await here.enqueue(queue, { limitKey: 'b', type: 'report' });
       await here.call('PATCH', `/v1/tasks/${id}`, { priority: 1 });
-      const readRange = ReadyReader.prototype.readRange;
+      const readRange = Reflect.get(ReadyReader.prototype, 'readRange');
       let parking: Promise<unknown> | undefined;
       const spy = jest.spyOn(ReadyReader.prototype, 'readRange').mockImplementation(async function (range) {
         if (range.lane === '' && range.type !== undefined)

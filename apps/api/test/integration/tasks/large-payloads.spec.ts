@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { byHand, countRows, countStatements } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
@@ -22,7 +23,7 @@ const die = async (queue: string) => await here.fail([await here.takeOne(queue)]
 const replace = async (queue: string, dedupKey: string, payload: string) =>
   (await spool.call('POST', `/v1/queues/${queue}/tasks`, { payload, dedupKey, dedupMode: 'replace' })).body;
 
-afterEach(async () => expect(await checkConsistency(spool.database)).toEqual([]));
+afterEach(() => expectConsistent(spool));
 
 describe('A large payload', () => {
   it.each([
@@ -44,6 +45,26 @@ describe('A large payload', () => {
     expect(held.map(({ payload }) => payload)).toEqual(payloads);
     await here.complete(held);
     expect((await here.task(ids[3])).payload).toBe(payloads[3]);
+  });
+
+  it('fits the packets of the server in the largest batch, although escaping doubles it', async () => {
+    const queue = await here.makeQueue();
+    const payload = "'".repeat(limits.payloadBytes - 2);
+    const count = Math.floor(limits.requestBodyBytes / (limits.payloadBytes + 20));
+    const ids = idsOf(await here.enqueueBatch(queue, repeat(count, { payload })));
+    expect([await storedOf(ids), (await here.task(ids.at(-1))).payload === payload]).toEqual([count, true]);
+  });
+
+  it('is not left by an enqueue that is refused or repeated', async () => {
+    const queue = await here.makeQueue();
+    const task = { payload: large(), dedupKey: 'once' };
+    await here.enqueue(queue, task);
+    const before = await countRows(spool, 'payloads');
+    const post = (tasks) => spool.call('POST', `/v1/queues/${queue}/tasks/batch`, { tasks });
+    expect((await post([task])).body.tasks).toMatchObject([{ deduplicated: true }]);
+    const conflicting = { ...task, payload: large('other') };
+    expect((await post([{ payload: large() }, conflicting])).body.code).toBe('dedup_conflict');
+    expect(await countRows(spool, 'payloads')).toBe(before);
   });
 
   it('reaches a waiting worker, the next task of an exchange, and a reservation', async () => {
