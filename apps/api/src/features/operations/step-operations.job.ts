@@ -11,6 +11,7 @@ import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { attention, findOperations, fromNeedingAttention } from '../../store/operations/operations.js';
+import { PayloadMissing } from '../../store/tasks/payloads.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { Metrics } from '../../telemetry/metrics.js';
 import {
@@ -101,7 +102,7 @@ export class OperationStepper {
       if (mayBeTooLarge(error) && most > 1) return await this.step(id, Math.ceil(most / 2));
       if (mayBeTooLarge(error) || isDatabaseDown(error)) throw error;
       // The step waited too long for locks held by other transactions. A later run of the job repeats the step.
-      if (error instanceof SpoolError) return 'idle';
+      if (error instanceof SpoolError && !(error instanceof PayloadMissing)) return 'idle';
       if (most > 1) return await this.step(id, Math.ceil(most / 2));
       this.logger.error({ err: error, operationId: id }, 'a task of an operation could not be done');
       return await this.transactions.run({ kind: 'operation' }, (transaction) => skipTask(transaction, id));

@@ -4,7 +4,7 @@ import { limits } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { byHand, countRows, countStatements } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
-import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
+import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { idsOf, noBackoff, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
 import { PruneFinished } from '../../../src/features/retention/prune.job.js';
@@ -195,6 +195,17 @@ describe('A task whose payload is missing', () => {
         body: { detail: expect.stringContaining('is missing') },
       });
     expect(await here.delete(ids)).toMatchObject(ids.map(() => ({ status: 'ok' })));
+  });
+
+  it('fails in a bulk restart, which restarts the others', async () => {
+    const queue = await here.makeQueue();
+    const ids = await makeDead(here, queue, repeat(5, { payload: large() }));
+    await lose([ids[2]]);
+    expect(await operations.run({ action: 'restart', filter: { queue } })).toMatchObject({
+      done: 4,
+      failed: 1,
+    });
+    await here.delete([ids[2]]);
   });
 
   it('gives its forwarded copy no payload either', async () => {
