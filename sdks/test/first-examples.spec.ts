@@ -104,8 +104,11 @@ describe.each(languages.filter(({ language }) => language in contexts))(
 
 describe('The guides with code in Java or Python', () => {
   it.each([
-    ['java', ['generated-clients', 'java', 'spring-boot']],
-    ['python', ['django', 'fastapi', 'generated-clients', 'push', 'python', 'sync-records']],
+    ['java', ['changing-tasks', 'generated-clients', 'java', 'spring-boot']],
+    [
+      'python',
+      ['changing-tasks', 'django', 'fastapi', 'generated-clients', 'push', 'python', 'sync-records'],
+    ],
   ])('are, for %s, only those whose code has a test', (language, tested) => {
     const guides = readdirSync(inRepository('docs/guides'))
       .filter((file) => codeOf(`docs/guides/${file}`, language) !== '')
