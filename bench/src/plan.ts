@@ -189,6 +189,7 @@ export const plan: readonly PlannedWorkload[] = [
   { workload: 'lone-task', ...ofKeys },
   { workload: 'small-customer', ...ofKeys },
   { workload: 'customer-shares', ...ofKeys },
+  { workload: 'keyless-share', ...ofKeys },
   { workload: 'due-backlog', ...ofKeys },
   { workload: 'snapshot-with-keys', ...ofKeys, size: { short: 0.05, full: 1 } },
   { workload: 'rows-read', ...onRequest },

@@ -29,7 +29,7 @@ import { obstacles } from './limits/obstacles.js';
 import { openKeyList } from './limits/open-key-list.js';
 import { pausedCustomer } from './limits/paused-customer.js';
 import { slowRate, waitingKeys } from './limits/rates.js';
-import { customerShares, smallCustomer } from './limits/shared-starts.js';
+import { customerShares, keylessShare, smallCustomer } from './limits/shared-starts.js';
 import { otherTypes, takingTurns, urgentTasks } from './limits/task-types.js';
 import { pushInManyQueues, requestsInManyQueues } from './many-queues.js';
 import { callsInThreads, callsWithoutThreads } from './ordinary-calls.js';
@@ -111,6 +111,7 @@ export const workloads = {
   'lone-task': onSpool(loneTask),
   'small-customer': onSpool(smallCustomer),
   'customer-shares': onSpool(customerShares),
+  'keyless-share': onSpool(keylessShare),
   'due-backlog': onSpool(dueBacklog),
   'snapshot-with-keys': onSpool(snapshotWithKeys),
   'large-key-tables': onSpool(largeKeyTables),

@@ -6,11 +6,14 @@
  * arrives. The starts and the wait count from that enqueue call until the task starts.
  *
  * In `customer-shares`, three keys enqueue their backlogs one after the other. Then the workers start.
+ *
+ * In `keyless-share`, 1,000 keys together have as many tasks as there are without a key. The first half of the starts
+ * counts.
  */
 import { type Reading, sized, tasksText } from '../../readings.js';
 import type { SpoolSide } from '../../sides/spool-side.js';
 import { chosenOf } from '../../variants.js';
-import { scaled, sideBySide, type Workload, type WorkloadRun } from '../workload.js';
+import { rateOf, scaled, sideBySide, type Workload, type WorkloadRun } from '../workload.js';
 import {
   MeasuredQueue,
   replicaCounts,
@@ -23,6 +26,7 @@ import {
 const shapes = ['no-threads', 'threads'] as const;
 const concurrency = 32;
 const countedStarts = 600;
+const manyKeys = 1_000;
 
 interface Scene {
   readonly queue: MeasuredQueue;
@@ -90,5 +94,25 @@ export const customerShares: Workload<SpoolSide> = {
       value: started.filter(({ task }) => task.limitKey === key).length,
     }));
     return sized(`${tasksText(count)} each`, shares);
+  }),
+};
+
+export const keylessShare: Workload<SpoolSide> = {
+  question: 'Do the tasks without a key get every other start beside the backlogs of many keys?',
+  ...inEachVariant(async ({ queue, workers, planOf, size }) => {
+    const count = scaled(10_000, size, countedStarts);
+    await queue.enqueue(count, (index) => planOf(`key-${index % manyKeys}`, index));
+    await queue.enqueue(count, (index) => ({ threadId: planOf('none', index).threadId ?? null }));
+    const startedAtMs = performance.now();
+    const rate = await queue.withWorkers(workers, async () => {
+      await queue.untilStarted(count);
+      return rateOf(count, performance.now() - startedAtMs);
+    });
+    const started = [...queue.starts.values()].slice(0, count);
+    const keyless = started.filter(({ task }) => task.limitKey === undefined).length;
+    return sized(`${tasksText(count)} each`, [
+      { metric: 'share of the tasks without a key', unit: 'ratio', value: keyless / count },
+      { metric: 'starts', unit: 'tasks/s', value: rate },
+    ]);
   }),
 };
