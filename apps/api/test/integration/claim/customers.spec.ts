@@ -37,6 +37,24 @@ describe('R20: limit keys take turns', () => {
     expect([order, await countLanes(queue)]).toEqual(['-z-a-bzazazz', 0]);
   });
 
+  it.each([15, 200])(
+    'with the tasks without a key, of which others have locked the first %i',
+    async (count) => {
+      const queue = await here.makeQueue();
+      const keyed = await here.enqueueBatch(
+        queue,
+        repeat(300).map((_, index) => ({ limitKey: `key-${index % 100}` })),
+      );
+      const keyless = await here.enqueueBatch(queue, repeat(count + 20));
+      const locked = idsOf([...keyed.slice(0, 3), ...keyed.slice(100, 103), ...keyless.slice(0, count)]);
+      const lock = `SELECT 1 FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (${locked.join()}) FOR UPDATE`;
+      const other = await holdOpen(spool, lock, []);
+      const tasks = await here.dequeue(queue, { max: 20 }).finally(() => other.end());
+      const taken = tasks.filter(({ limitKey }) => limitKey === undefined || limitKey === null);
+      expect([tasks.length, idsOf(taken)]).toEqual([20, idsOf(keyless.slice(count, count + 10))]);
+    },
+  );
+
   it.each([1, 7, 40])('in a ring of several pages, with dequeues of %i tasks', async (max) => {
     const queue = await here.makeQueue();
     const keys = repeat(70).map((_, index) => `é🧵${70 - index}`);
