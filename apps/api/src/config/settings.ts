@@ -81,7 +81,7 @@ export const environmentSchema = z
       'The hosts and networks to which Spool connects directly, bypassing `SPOOL_PUSH_PROXY`.',
     ),
     SPOOL_ENCRYPTION_KEY: optional(encryptionKeys).describe(
-      'The keys that [encrypt the stored secrets](../running/encryption.md) of push queues and alert channels. Spool encrypts with the first key, and can decrypt with any of the keys. With `DATABASE_URL`, Spool accepts the secrets of a new push queue or channel only if this is set. `none` stores them as plain text.',
+      'The keys that [encrypt the stored secrets](../running/encryption.md) of push queues and alert channels. Spool encrypts with the first key, and can decrypt with any of the keys. With `DATABASE_URL`, Spool accepts a secret that replaces no stored one only if this is set. `none` stores them as plain text.',
     ),
     SPOOL_PUBLIC_OPENAPI: oneOf('on', 'off')
       .default('on')
