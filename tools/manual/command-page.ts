@@ -119,7 +119,11 @@ const optionSets = await Promise.all([
 
 const linkTo = (title: string) => `[${title.toLowerCase()}](#${title.toLowerCase().replaceAll(' ', '-')})`;
 
+/** These commands repeat paragraphs of another command's help, and link to that command instead. */
+const sharedHelp = new Map([['spool schedules apply', await readCommand(['apply'])]]);
+
 function sectionsOf(command: Command, parent?: Command): string[] {
+  const related = sharedHelp.get(command.name) ?? parent;
   const options = new Map(optionsOf(command.help).map((option) => [unwrapped(option), option]));
   const sets = optionSets.filter((set) => set.options.every((option) => options.has(unwrapped(option))));
   const parts = sets
@@ -127,14 +131,16 @@ function sectionsOf(command: Command, parent?: Command): string[] {
     .reduce((help, option) => help.replace(options.get(unwrapped(option)) ?? '', ''), command.help)
     .split('\n\n')
     .filter((part) => part !== 'Options:');
-  const own = parts.filter((part) => !parent?.help.split('\n\n').includes(part));
+  const own = parts.filter((part) => !related?.help.split('\n\n').includes(part));
+  // The usage of a group says only that a command follows. The index describes the top groups.
+  const isBareGroup = command.commands.length > 0 && own.length === 1;
   const links = new Intl.ListFormat('en-GB').format(sets.map(({ title }) => `the ${linkTo(title)}`));
   return [
     `${parent ? '###' : '##'} ${command.name}`,
-    command.description,
-    blockOf(own.join('\n\n')),
+    ...(isBareGroup && !parent ? [] : [command.description]),
+    ...(isBareGroup ? [] : [blockOf(own.join('\n\n'))]),
     ...(sets.length > 0 ? [`This command takes ${links}.`] : []),
-    ...(parent && own.length < parts.length ? [`The help of ${linkTo(parent.name)} applies too.`] : []),
+    ...(related && own.length < parts.length ? [`The help of ${linkTo(related.name)} applies too.`] : []),
     ...command.commands.flatMap((child) => sectionsOf(child, command)),
   ];
 }

@@ -144,8 +144,9 @@ const guides = {
   '[console](console.md)': ['description'],
 };
 
-const guideOf = ({ name }: Field): string => {
-  const [setting = ''] = name.split('.');
+/** A nested field shares the guide of its setting, whose row comes before it. */
+const guideOf = ({ name: setting }: Field): string => {
+  if (setting.includes('.')) return '';
   const [guide] = Object.entries(guides).find(([, settings]) => settings.includes(setting)) ?? [];
   if (guide === undefined)
     throw new Error(`The setting "${setting}" needs a guide in tools/manual/field-tables.ts.`);
