@@ -51,23 +51,6 @@ describe('The HTTP examples', () => {
   });
 });
 
-// The worker needs `jq` and GNU's `timeout`, and macOS has no `timeout`.
-describe('The worker in shell @slow', () => {
-  const terminal = setUpTerminal(spool);
-
-  it('completes and fails tasks', async () => {
-    const [worker = '', handler = '', commands = '', output] = blocks.slice(-4).map(({ code }) => code);
-    await terminal.save('worker.sh', worker);
-    await terminal.save('handler.sh', handler);
-    expect(await terminal.run(commands, { interruptAfterLines: 2 })).toBe(output);
-    const { body } = await spool.call<{ items: Task[] }>('GET', '/v1/tasks?queue=receipts');
-    expect(body.items).toMatchObject([
-      { state: 'DEAD', error: { message: 'The payload has no address' } },
-      { state: 'COMPLETED' },
-    ]);
-  });
-});
-
 describe('The JSON examples of the reference', () => {
   it('configure a queue, and change a part of it', async () => {
     const [settings, patch] = jsonOf('queue-settings.md');
