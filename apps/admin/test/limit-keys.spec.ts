@@ -153,7 +153,7 @@ describe('The list of limit keys', () => {
   });
 
   it('shows an operator only the keys of their queues', async () => {
-    const [own, other, limitKey] = [await calls.makeQueue(), await calls.makeQueue(), freshName('shop')];
+    const [own, other, limitKey] = [await calls.makeQueue(), await calls.makeQueue(), freshName('merchant')];
     for (const queue of [own, other]) await calls.enqueue(queue, { limitKey });
     const session = await signInNew(stage.spool, { role: 'operator', queues: [own] });
     const page = await stage.open(addressOf({ key: limitKey }), session);
@@ -165,7 +165,7 @@ describe('The list of limit keys', () => {
     ['live', (queue, limitKey) => calls.enqueue(queue, { limitKey })],
     ['dead', (queue, limitKey) => makeDead(calls, queue, [{ limitKey }])],
   ])('opens from the palette for a key with only %s tasks', async (_, fill) => {
-    const limitKey = freshName('shop');
+    const limitKey = freshName('merchant');
     for (const queue of [await calls.makeQueue(), await calls.makeQueue()]) {
       await fill(queue, limitKey);
       await fill(queue, `${limitKey}0`);
@@ -262,7 +262,7 @@ describe('The page of a queue', () => {
 
 describe('A list of tasks', () => {
   it('shows the key of a task, which leads to its rows', async () => {
-    const [queue, limitKey] = [await calls.makeQueue(), freshName('shop')];
+    const [queue, limitKey] = [await calls.makeQueue(), freshName('merchant')];
     const [live, ended] = [freshName('order'), freshName('order')];
     await makeDead(calls, queue, [{ limitKey, threadId: ended }]);
     const { id } = await calls.enqueue(queue, { limitKey });
