@@ -27,6 +27,7 @@ import {
   type SentTask,
   type ServiceResult,
 } from '../history.js';
+import { markerIn } from '../payloads.js';
 import { dayMs, hourMs } from '../time.js';
 
 const secondMs = 1_000;
@@ -614,7 +615,7 @@ const reportedFields = (detail: TaskDetail): Readonly<Record<string, string>> =>
   const { threadId, payload, result, deadLetter } = detail;
   return {
     threadId: threadId ?? '-',
-    payload: textOf(payload),
+    payload: textOf(markerIn(payload)),
     result: textOf(result),
     restartedFrom: detail.restartedFrom ?? '-',
     followsFrom: detail.followsFrom ?? '-',
