@@ -43,7 +43,9 @@ export const pathOf = ({ path }: Route): string => path.replaceAll(/:(\w+)/g, '{
 
 export const addressOf = (route: Route): string => code(`${route.method} ${pathOf(route)}`);
 
-export const scopeOf = ({ permission }: Route): string => {
+export const scopeOf = ({ permission, path }: Route): string => {
+  // The service checks `admin` itself, because a dry run does not need it.
+  if (path.endsWith('/declaration')) return '`admin` and `read`';
   if (permission === 'public') return 'none';
   return permission === 'signed-in' ? 'any' : listOf(permission.map(code));
 };

@@ -1,5 +1,8 @@
 """The outbox for SQLAlchemy 2."""
 
+# Without this, `inspect.signature` would evaluate the names that only the type checker imports.
+from __future__ import annotations
+
 from collections.abc import Iterable, Sequence
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, TypeVar
