@@ -14,6 +14,7 @@ const longestPauseMs = 30_000;
 export class WorkCheck {
   private reading: Promise<unknown> | null = null;
   private pausedUntilMs = 0;
+  private wasLate = false;
 
   constructor(private readonly database: Database) {}
 
@@ -31,14 +32,21 @@ export class WorkCheck {
     await this.reading;
   }
 
-  /** The check is timed on the server, because a distant database makes it late but no more costly. */
+  /**
+   * After a late answer, the check is timed on the server, because a distant database makes it late but no more costly.
+   * Prompt checks spare the two statements of that timing.
+   */
   private async read<Job>(setsByJob: ReadonlyMap<Job, readonly RowSet[]>): Promise<Job[]> {
     const startedAtMs = performance.now();
     const { result, tookMs } = await this.database
-      .read((sql) => timeOnServer(sql, () => withAnyRow(sql, setsByJob)))
+      .read(async (sql) => {
+        const check = (): Promise<Job[]> => withAnyRow(sql, setsByJob);
+        return this.wasLate ? await timeOnServer(sql, check) : { result: await check(), tookMs: 0 };
+      })
       // The error is dropped, because the job whose table causes it fails too, and logs it.
       .catch(() => ({ result: [...setsByJob.keys()], tookMs: performance.now() - startedAtMs }));
     this.reading = null;
+    this.wasLate = performance.now() - startedAtMs > times.workCheckMs;
     if (tookMs > times.workCheckMs)
       this.pausedUntilMs = startedAtMs + Math.min(longestPauseMs, pauseFactor * tookMs);
     return result;

@@ -62,7 +62,21 @@ describe('Jobs without work', () => {
     const check = new WorkCheck(distant);
     const sets = new Map([['idle', [['FROM queues WHERE id = 0']]]]);
     const [first, meanwhile] = await Promise.all([check.find(sets), check.find(sets)]);
-    expect([first, meanwhile, await check.find(sets)]).toEqual([[], ['idle'], []]);
+    const later = [await check.find(sets), await check.find(sets)];
+    expect([first, meanwhile, ...later]).toEqual([[], ['idle'], [], []]);
+  });
+
+  it('count as having work after two checks that were slow on the server', async () => {
+    timers.set({ workCheckMs: 100 });
+    const check = new WorkCheck(spool.database);
+    const sets = new Map([
+      ['idle', [['FROM (SELECT SLEEP(0.3) AS slept) s /* scan: a test */ WHERE slept = 1']]],
+    ]);
+    expect([await check.find(sets), await check.find(sets), await check.find(sets)]).toEqual([
+      [],
+      [],
+      ['idle'],
+    ]);
   });
 
   it('find the work that another replica has committed, and then rest again', async () => {
