@@ -61,6 +61,16 @@ describe('The settings of a folder', () => {
     expect(() => withSettingsFile({}, { directory, file: 'other.env' })).toThrow('save it as UTF-8');
   });
 
+  it('keep the quoted settings of the environment beside their own', () => {
+    writeFileSync(path.join(directory, 'quoted.env'), "B='${B}'");
+    const environment = { A: '${A}', SPOOL_QUOTED_SETTINGS: 'A' };
+    expect(withSettingsFile(environment, { directory, file: 'quoted.env' })).toEqual({
+      A: '${A}',
+      B: '${B}',
+      SPOOL_QUOTED_SETTINGS: 'A,B',
+    });
+  });
+
   it('come from spool.env, and the environment wins', () => {
     const text = '\uFEFFPORT=${PORT}\r\nHOST=é\r\nSPOOL_API_KEY=a\r\nDATABASE_URL_FILE=b\r\n';
     writeFileSync(path.join(directory, 'spool.env'), text);

@@ -85,7 +85,13 @@ export function withSettingsFile(
     const isSet = (name: string) => Boolean(environment[name]);
     // A secret of the environment also wins over the file of a secret that the settings name.
     const isUnset = (name: string) => ![name, `${name}_FILE`, name.replace(/_FILE$/, '')].some(isSet);
-    return { ...environment, ...parseSettings(decode(readFileSync(location)), isUnset) };
+    const settings = parseSettings(decode(readFileSync(location)), isUnset);
+    const quoted = [environment, settings].flatMap((some) => some['SPOOL_QUOTED_SETTINGS'] ?? []);
+    return {
+      ...environment,
+      ...settings,
+      ...(quoted.length > 0 && { SPOOL_QUOTED_SETTINGS: quoted.join() }),
+    };
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
     throw new Error(`The settings of ${location} cannot be read. ${reason}`, { cause });
