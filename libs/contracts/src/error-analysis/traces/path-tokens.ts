@@ -3,10 +3,14 @@
 /** The characters of base64, in its plain form and in that for URLs. The digits of another escape start no run. */
 const longRun = /(?<!%|%[\dA-Fa-f])(?:[\w+-]|%2[BFbf]){20,}/g;
 
-/** Numbers, UUIDs, hashes and most names lack one of the three. */
-const isToken = (run: string): boolean => /\d/.test(run) && /[a-z]/.test(run) && /[A-Z]/.test(run);
+/** A name such as `ProcessOrderWebhookV2` has words, and at most four other characters. Few random tokens do. */
+const isName = (run: string): boolean => run.replaceAll(/[A-Z]?[a-z]{3,}|[_-]/g, '').length <= 4;
 
-/** The tokens in the path of a URL: each run of 20 or more characters that has digits and both cases of letters. */
+/** Numbers, UUIDs and hashes lack digits, or one case of letters. */
+const isToken = (run: string): boolean =>
+  /\d/.test(run) && /[a-z]/.test(run) && /[A-Z]/.test(run) && !isName(run);
+
+/** The tokens in the path of a URL: runs of 20 or more characters with digits and both cases of letters, except names. */
 export const tokensOfPath = (path: string): string[] => (path.match(longRun) ?? []).filter(isToken);
 
 /** Replaces each token in the path of a URL with `mask`. */
