@@ -122,7 +122,7 @@ const changes: Record<string, () => Promise<Change>> = {
       await button(page, 'Skip').click();
       await inDialog(page, 'Skip').click();
     };
-    return { page, click, done: 'The thread goes on', count: audited('thread.resolve') };
+    return { page, click, done: /^The thread goes on$/, count: audited('thread.resolve') };
   },
   'an enqueue': async () => {
     const queue = await newQueue();

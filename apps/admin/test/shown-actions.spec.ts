@@ -151,12 +151,12 @@ describe('The hold of a colleague', () => {
   it('is replaced only on request', async () => {
     const threadId = await makeThread();
     const page = await stage.open(`/threads/line?threadId=${threadId}`);
-    await button(page, 'Hold').click();
-    await page.getByLabel('Reason').fill('Under review');
     await page.route(/\/hold(\?|$)/, async (route) => {
       if ((await reasonOf(threadId)) === undefined) await stage.client.threads.hold(threadId, fraud);
       await route.continue();
     });
+    await button(page, 'Hold').click();
+    await page.getByLabel('Reason').fill('Under review');
 
     await page.keyboard.press('Enter');
 
