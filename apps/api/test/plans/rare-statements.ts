@@ -59,6 +59,7 @@ const sendAll = async (sql: Sql): Promise<void> => {
       type: 'mail',
       entries: 2,
       excludedIds: [],
+      checksEnd: false,
     };
     await readFronts(sql, [{ read: { skipsExpired: false, types }, ...front }]);
   }

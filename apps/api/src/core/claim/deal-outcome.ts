@@ -36,6 +36,8 @@ export const noteDeal = (
   }
   const hasUnparked = main.hasMore || main.hasSkippedKeys || [...main.byKey.values()].flat().some(isLeft);
   if (hasUnparked) cache.noteBacklog(queue.id);
+  const state = cache.rings.of(queue.id, types);
+  state.hasShortLanes = fronts.some(({ hasMore }) => !hasMore);
   const isEmpty =
     !hasUnparked &&
     !keys.hasRefused &&
@@ -47,7 +49,7 @@ export const noteDeal = (
     const startedIds = new Set(idsOf(started));
     const hasStarted = ({ id }: FoundEntry): boolean => startedIds.has(id);
     advance(
-      cache.cursors.of(queue.id, types),
+      state.cursor,
       dealt.filter(({ task }) => hasStarted(task)),
       placeAt(nowMs, Infinity),
     );

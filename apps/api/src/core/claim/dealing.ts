@@ -32,7 +32,7 @@ export class Dealing {
   /** Returns the next tasks in the order in which they start. There are fewer than wanted only if no more may start. */
   async next(filter: ReadyFilter): Promise<DealtTask[]> {
     const { cache, queue, types, wanted } = this.request;
-    const cursor = cache.cursors.of(queue.id, types);
+    const { cursor } = cache.rings.of(queue.id, types);
     for (;;) {
       if (this.main.pages === 0) await this.readMainLane(filter);
       const beyond = this.beyondFrontier();

@@ -42,7 +42,7 @@ export class KeyFronts {
     ]);
     this.walk = openLanes(request, front, wanted, {
       types,
-      ring: { cursor: cache.cursors.of(queue.id, types), entries },
+      ring: { cursor: cache.rings.of(queue.id, types).cursor, entries },
       countRead: () => this.count(({ tasks, isFiltered }) => tasks.length > 0 || isFiltered),
       countFound: () => this.count(({ tasks }) => tasks.length > 0),
       onPage: (lanes) => {
@@ -94,7 +94,7 @@ export class KeyFronts {
     inMainLane: ReadonlyMap<string, unknown>,
     filter: ReadyFilter,
   ): Promise<void> {
-    const { cache, types } = this.request;
+    const { cache, queue, types } = this.request;
     // Among the lanes of other types, reading only as many as are needed would take many round trips.
     const isSparse = this.count(({ isInVain }) => isInVain) > fewLanes;
     const untried = isSparse ? [...this.byKey.values()].filter(({ isRead }) => !isRead) : [];
@@ -102,6 +102,7 @@ export class KeyFronts {
     const reads = new LaneReads(this.request, filter, {
       isMany: counts.size > fewLanes && !cache.bookmarks.isPurgeBehind,
       hasMetOtherTypes: this.hasMetOtherTypes,
+      checksEnd: cache.rings.of(queue.id, types).hasShortLanes,
       skippedIds: this.skippedIds,
     });
     const reading = Array.from(counts, async ([limitKey, count]) => {

@@ -47,6 +47,8 @@ interface Circumstances {
   /** Whether so many lanes are read that lookups are cheaper than ranges. */
   readonly isMany: boolean;
   readonly hasMetOtherTypes: boolean;
+  /** Among long lanes, the lookup of a lane's end is left out. The next visit finds such a lane empty. */
+  readonly checksEnd: boolean;
   readonly skippedIds: ReadonlySet<string>;
 }
 
@@ -104,6 +106,7 @@ export class LaneReads {
       limitKey,
       entries,
       excludedIds: idsOf(tasks),
+      checksEnd: this.circumstances.checksEnd,
       priority: isCertain && locks !== undefined ? unreadPriority : undefined,
     });
   }
@@ -125,6 +128,7 @@ export class LaneReads {
           type,
           entries,
           excludedIds,
+          checksEnd: false,
         }),
       ),
     );

@@ -3,7 +3,7 @@ import { Bookmarks } from '../../store/bookmarks/bookmarks.js';
 import type { OverrideNow } from '../../store/queues/overrides.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { TaskLocation } from '../../store/tasks/tasks.js';
-import { RingCursors } from './ring-cursors.js';
+import { RingStates } from './ring-states.js';
 import { Marks } from '../../shared/marks.js';
 
 const maxQueues = 10_000;
@@ -36,7 +36,7 @@ export interface PausedKeys {
 export class ReplicaCache {
   /** Whether large payloads get rows of their own. The job `check-schema` sets it once no replica of 0.13.0 can serve. */
   storesPayloadsApart = false;
-  readonly cursors = new RingCursors();
+  readonly rings = new RingStates();
   /** The queues whose main lanes may have tasks for the job `park-backlogs`, which sets `onBacklog`. */
   readonly backlogIds = new Set<number>();
   onBacklog: (() => void) | undefined;

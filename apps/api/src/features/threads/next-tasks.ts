@@ -67,7 +67,7 @@ export const playDequeue = async (
   );
   const skipped = await findSkippedSuspects(sql, queue.id, idsOf(ready));
   const offered = queue.isPaused ? [] : ready.filter(({ id }) => !skipped.has(id));
-  const cursor = cache.cursors.of(queue.id, undefined);
+  const { cursor } = cache.rings.of(queue.id, undefined);
   const placeOf = (key: string): number => places.get(key) ?? Number.MAX_SAFE_INTEGER;
   const dealt = dealAll(await admit(queueRoom, offered), cursor, placeOf);
   const allowed = dealt.slice(0, room.ofQueue).map(({ task }) => task);

@@ -28,6 +28,8 @@ export interface LaneFront {
   readonly entries: number;
   /** The tasks that the read passes over. */
   readonly excludedIds: readonly string[];
+  /** Whether a further lookup tells if the lane ends behind those entries. */
+  readonly checksEnd: boolean;
   /** With `locks`, the read locks the tasks of this priority, and passes over those that others have locked. */
   readonly priority?: number | undefined;
 }
@@ -80,11 +82,7 @@ const conditionOf = ({ skipsExpired, locks }: FrontRead): Condition => {
   return [whereOf(conditions), ...valuesOf(conditions)];
 };
 
-/** A read of all types looks up one task more, which tells whether the lane ends behind its entries. */
-const lookupsOf = ({ entries, read }: LaneFront): number => entries + Number(read.types === 'all');
-
-const frontOf = (front: LaneFront, rows: readonly FrontRow[]): Front => {
-  const { limitKey, entries } = front;
+const frontOf = ({ limitKey, entries, checksEnd }: LaneFront, rows: readonly FrontRow[]): Front => {
   const free = rows.filter((row) => Number(row.is_locked) === 0);
   const tasks = free
     .filter(({ nth }) => nth < entries)
@@ -100,7 +98,7 @@ const frontOf = (front: LaneFront, rows: readonly FrontRow[]): Front => {
     tasks: tasks
       .filter(({ id }, index) => tasks.findIndex((task) => task.id === id) === index)
       .sort(comparePositions),
-    hasMore: free.length === lookupsOf(front),
+    hasMore: free.length === entries + Number(checksEnd),
     isLocked: free.length < rows.length,
   };
 };
@@ -114,7 +112,8 @@ export const readFronts = async (sql: Sql, fronts: readonly LaneFront[]): Promis
         const { queueId: queue, entries, priority = -1, type } = front;
         const kind = typeof type === 'string' ? Buffer.from(type, 'utf8').toString('hex') : undefined;
         const [hex, excluded] = [hexOfKey(front.limitKey), front.excludedIds.join(',')];
-        return Array.from({ length: lookupsOf(front) }, (_, nth) => ({
+        const length = entries + Number(front.checksEnd);
+        return Array.from({ length }, (_, nth) => ({
           part,
           nth,
           queue,
