@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.spool</groupId>
   <artifactId>spool-parent</artifactId>
-  <version>0.13.0</version>
+  <version>0.14.0</version>
   <packaging>pom</packaging>
   <name>Spool for Java</name>
   <licenses>

@@ -2,5 +2,5 @@ apiVersion: v2
 name: spool
 description: A task queue for work that must not overlap, on your MySQL, MariaDB or OceanBase.
 type: application
-version: 0.13.0
-appVersion: '0.13.0'
+version: 0.14.0
+appVersion: '0.14.0'

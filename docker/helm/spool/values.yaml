@@ -7,7 +7,7 @@
 # must already be running when that job starts.
 image:
   repository: spool
-  tag: '0.13.0'
+  tag: '0.14.0'
   pullPolicy: IfNotPresent
 
 # Secrets for a private registry, such as [{ name: registry }].

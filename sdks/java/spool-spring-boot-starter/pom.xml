@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.spool</groupId>
     <artifactId>spool-parent</artifactId>
-    <version>0.13.0</version>
+    <version>0.14.0</version>
   </parent>
   <artifactId>spool-spring-boot-starter</artifactId>
   <name>Spool starter for Spring Boot</name>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.spool</groupId>
     <artifactId>spool-parent</artifactId>
-    <version>0.13.0</version>
+    <version>0.14.0</version>
   </parent>
   <artifactId>spring-boot-4-tests</artifactId>
   <name>Tests of the starter on Spring Boot 4</name>
