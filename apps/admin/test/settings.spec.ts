@@ -1,8 +1,14 @@
 // @nightly It follows long paths in a browser.
 import { describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
-import type { Locator, Page } from 'playwright-core';
-import { operatorPassword, type SignedIn, signIn, signInNew } from '@spool/test-bed/support/callers.js';
+import type { Locator, Page, Request } from 'playwright-core';
+import {
+  makeOperator,
+  operatorPassword,
+  type SignedIn,
+  signIn,
+  signInNew,
+} from '@spool/test-bed/support/callers.js';
 import { enterCredentials, holdRequests, setUpConsole, signOut, toast } from './support/console.js';
 import { expectGone, expectShown } from './support/page-checks.js';
 
@@ -161,6 +167,58 @@ describe('an operator’s own account', () => {
     await signOut(page);
     await enterCredentials(page, username, 'a better password');
     await expectShown(page.getByRole('heading', { name: 'Overview' }));
+  });
+
+  it('stays signed in when a read is refused before the new cookie has arrived', async () => {
+    const { username } = await makeOperator(stage.spool);
+    const page = await stage.open('/settings', await signIn(stage.spool.url, username, operatorPassword));
+    await expectShown(page.getByRole('table', { name: 'Sessions' }));
+    const [read, isChanged, isRefused] = [1, 2, 3].map(() => Promise.withResolvers<void>());
+    // Node's `fetch` does not share the browser's cookies, so the page gets the new cookie only with the answer.
+    const passOn = async (request: Request, headers: Record<string, string>) => {
+      const answer = await fetch(request.url(), {
+        method: request.method(),
+        headers,
+        body: request.postData(),
+      });
+      return {
+        status: answer.status,
+        headers: {
+          ...Object.fromEntries(answer.headers),
+          'set-cookie': answer.headers.getSetCookie().join('\n'),
+        },
+        body: await answer.text(),
+      };
+    };
+    await page.route('**/v1/session/password', async (route) => {
+      const answer = await passOn(route.request(), await route.request().allHeaders());
+      isChanged.resolve();
+      await isRefused.promise;
+      await route.fulfill(answer);
+    });
+    await page.route(
+      /\/v1\/sessions(\?|$)/,
+      async (route) => {
+        const headers = await route.request().allHeaders();
+        read.resolve();
+        await isChanged.promise;
+        const answer = await passOn(route.request(), headers);
+        await route.fulfill(answer);
+        isRefused.resolve();
+      },
+      { times: 1 },
+    );
+    await page.getByLabel('Current password', { exact: true }).fill(operatorPassword);
+    for (const label of ['New password', 'New password again'])
+      await page.getByLabel(label, { exact: true }).fill('a better password');
+    await read.promise;
+
+    await page.getByRole('button', { name: 'Change password' }).click();
+
+    await isRefused.promise;
+    await expectShown(toast(page, 'Your password is changed'));
+    await signOut(page);
+    await expectShown(page.getByText('You have signed out.'));
   });
 
   it('ends another session, and shows why it does not end this one', async () => {

@@ -1,4 +1,4 @@
-import { SpoolClient, SpoolProblem } from '@spool/client';
+import { SpoolClient } from '@spool/client';
 import {
   MutationCache,
   QueryCache,
@@ -16,17 +16,18 @@ import { fetchSettingClock } from '../ui/time/clock.js';
 import { useSendOnce } from './double-clicks.js';
 import type { LiveScope } from './live/live-updates.js';
 import { repeatLostChanges } from './lost-answers.js';
+import { isSignedOut, rereadWithNewCookie } from './signed-out.js';
 
 /**
- * The client of the API that served this page, authenticated by the session cookie. It retries no read. Payloads and
- * results stay text, because a browser would change their numbers.
+ * The client of the API that served this page, authenticated by the session cookie. It retries no failed read.
+ * Payloads and results stay text, because a browser would change their numbers.
  */
 export const client = new SpoolClient({
   url: basePath,
   retry: false,
   json: 'text',
   fetch: fetchSettingClock,
-  middleware: [repeatLostChanges],
+  middleware: [repeatLostChanges, rereadWithNewCookie],
 });
 
 /** Returns the id of a row. */
@@ -35,10 +36,6 @@ export const idOf = ({ id }: { readonly id: string }): string => id;
 /** A thrown value as an Error. */
 export const errorOf = (thrown: unknown): Error =>
   thrown instanceof Error ? thrown : new Error(String(thrown));
-
-/** Whether an error is the response to a call without a session. */
-export const isSignedOut = (error: unknown): boolean =>
-  error instanceof SpoolProblem && error.code === 'unauthenticated';
 
 /** TanStack drops the error of a query without data at each refetch, so its notice would alternate with a skeleton. */
 const keepShownErrors = (cache: QueryCache): void => {

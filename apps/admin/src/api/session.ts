@@ -1,9 +1,10 @@
 import type { Permission, Session, SignInWays } from '@spool/contracts';
 import { queryOptions, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
 import { observable } from '../ui/observable.js';
-import { client, errorOf, idOf, isSignedOut, useAction, useChange } from './client.js';
+import { client, errorOf, idOf, useAction, useChange } from './client.js';
 import { useLiveList } from './live/live-list.js';
 import { UnusualOutcome } from './lost-answers.js';
+import { isSignedOut } from './signed-out.js';
 
 const sessionStaleMs = 60_000;
 
@@ -137,7 +138,7 @@ export const useEndSession = (id: string) => useChange(() => client.sessions.del
 export const useChangePassword = () =>
   useChange(async (change: Parameters<typeof client.session.changePassword>[0]) => {
     const wasInDoubt = isPasswordInDoubt.get();
-    // A read can find the session ended before this call has timed out.
+    // Another change can find the session ended before this call has timed out.
     isPasswordInDoubt.set(true);
     try {
       await client.session.changePassword(change);

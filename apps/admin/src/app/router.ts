@@ -6,7 +6,7 @@ import {
   lazyRouteComponent,
   redirect,
 } from '@tanstack/react-router';
-import { isSignedOut } from '../api/client.js';
+import { isSignedOut } from '../api/signed-out.js';
 import { finishProviderSignIn, sessionQuery, signInWaysQuery } from '../api/session.js';
 import * as search from '../features/addresses/search.js';
 import { basePath } from '../ui/base-path.js';

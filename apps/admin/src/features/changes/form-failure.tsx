@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import { isSignedOut } from '../../api/client.js';
+import { isSignedOut } from '../../api/signed-out.js';
 import { UnusualOutcome } from '../../api/lost-answers.js';
 import { showMarks } from '../../ui/text/direction-marks.js';
 import { describeAtField, describeIssue } from '../reads/console-words.js';

@@ -1,7 +1,8 @@
 import { notifications } from '@mantine/notifications';
 import { counted, type ItemRefusal } from '@spool/contracts';
 import { useState, type ReactNode } from 'react';
-import { isSignedOut, useChange } from '../../api/client.js';
+import { useChange } from '../../api/client.js';
+import { isSignedOut } from '../../api/signed-out.js';
 import { UnusualOutcome } from '../../api/lost-answers.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
 import { undoKeys, useKeyCommands } from '../../ui/keys.js';

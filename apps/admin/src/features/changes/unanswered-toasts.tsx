@@ -1,7 +1,7 @@
 import { notifications, type NotificationData } from '@mantine/notifications';
 import { SpoolProblem } from '@spool/client';
 import { useEffect, useEffectEvent } from 'react';
-import { isSignedOut } from '../../api/client.js';
+import { isSignedOut } from '../../api/signed-out.js';
 import { useSession } from '../../api/session.js';
 import { ActionButton } from '../../ui/buttons/buttons.js';
 import { unansweredRequests, type UnansweredRequest } from '../../ui/forms/unanswered.js';
