@@ -79,6 +79,9 @@ beforeAll(async () => {
   for (const table of taskTables) await readRows(spool, `ANALYZE TABLE ${table}`);
   await addSpans();
   await byHand(spool, 'DELETE FROM id_spans WHERE last_id > 95000');
+  // When MySQL opens a table, it reads about 75 rows of its own dictionary, and counts them for the session.
+  for (const table of await readRows<object>(spool, 'SHOW TABLES'))
+    await readRows(spool, `SELECT 1 FROM ${Object.values(table).join('')} LIMIT 0`);
 }, 120_000);
 
 /** The answer to a question, and the rows and index entries that the server has read for it. */
