@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 import { byHand } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { enqueue, takeOne } from '@spool/test-bed/support/picture.js';
-import { chooseAction, rowWith, setUpConsole } from './support/console.js';
+import { chooseAction, holdRequests, rowWith, setUpConsole } from './support/console.js';
 import { expectCount, expectGone, expectShown, expectSoundPage, expectText } from './support/page-checks.js';
 
 const stage = setUpConsole();
@@ -160,6 +160,31 @@ describe('R35: the history of a thread', () => {
     }
     await expectCount(page.locator('.history-list > li'), count);
     await expectGone(older);
+  });
+
+  it('shows the older entries although the thread changes while they load', async () => {
+    const { client } = stage;
+    await client.queues.put('changing', {});
+    const { tasks } = await client.tasks.enqueueBatch(
+      'changing',
+      Array.from({ length: limits.listItems + 20 }, () => ({ threadId: 'changing', payload: 1 })),
+    );
+    await client.tasks.deleteBatch(tasks.map(({ id }) => id));
+    const page = await stage.open(pathOf('changing'));
+    const release = await holdRequests(page, /history.*cursor=/);
+    for (let shown = 50; shown <= limits.listItems; shown += 50) {
+      await expectCount(page.locator('.history-list > li'), shown);
+      await page.getByText('Show older entries').click();
+    }
+
+    const changed = page.waitForResponse(
+      async (read) => /history.*from=/.test(read.url()) && (await read.text()).includes('An audit'),
+    );
+    await client.threads.hold('changing', { reason: 'An audit' });
+    await changed;
+    release();
+
+    await expectCount(page.locator('.history-list > li'), tasks.length + 1);
   });
 
   it('has the holds of a thread that never had a task', async () => {

@@ -78,6 +78,9 @@ export const useThreadHistory = ({ threadId, queue }: ThreadKey) => {
         !hasLostEntries((appended ?? first)?.summary, summary);
       if (hasOnlyNewRuns && fresh.nextCursor === null && items.length <= maxAppendedRuns)
         return { items, summary };
+      // A refetch would cancel the read of older entries that the operator has asked for.
+      if (queryClient.isFetching({ queryKey: keyOf('pages') }) > 0)
+        await pages.refetch({ cancelRefetch: false });
       await pages.refetch({ throwOnError: true });
       return { items: fresh.items.filter(({ endedAt }) => endedAt === null), summary };
     },

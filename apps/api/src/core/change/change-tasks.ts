@@ -63,7 +63,8 @@ const applyChanges = async (
   { locked, changes }: LockedChanges,
   { early, newHolds = [], advances }: ChangeOptions,
 ): Promise<Promotions> => {
-  const holds = [...newHolds, ...holdsOfDeaths(locked, changes)];
+  const deathHolds = holdsOfDeaths(locked, changes);
+  const holds = [...newHolds, ...deathHolds];
   storeHolds(transaction.sql, holds);
   const batches = batchesOf(locked, changes, holds);
   const threadPlans = await (advances === undefined
@@ -71,7 +72,7 @@ const applyChanges = async (
     : planWithAdvances(transaction, locked, batches, advances));
   const work: Work = { transaction, locked, changes, batches, threadPlans };
   countChanges(work);
-  insertEvents(work, holds, await insertDeaths(work));
+  insertEvents(work, deathHolds, await insertDeaths(work));
   await insertCompletions(work);
   await keepAwaited(work);
   const cancelled = changes.filter(isCancellation).map((one) => ({ id: one.id, token: settledTokenOf(one) }));

@@ -17,7 +17,10 @@ export type FinalChange = ChangeTo<'completed' | 'dead' | 'deleted'>;
 export interface ChangeOptions {
   /** The early claim that may take the promoted tasks. */
   readonly early?: EarlyChoice | undefined;
-  /** Thread holds to store with the outcomes. A held thread stops instead of promoting its next task. */
+  /**
+   * Thread holds to store with the outcomes. A held thread stops instead of promoting its next task. The caller records
+   * their events.
+   */
   readonly newHolds?: readonly HoldRecord[];
   /**
    * Maps a thread key to the task that takes over the thread's lease. The worker reserved that task with lookahead, and

@@ -232,6 +232,7 @@ const holdAfterUndo = (
 export const undoRestarts = async (
   transaction: TaskTransaction,
   covered: readonly CoveredTask[],
+  cause: Cause,
 ): Promise<number> => {
   const { sql, counters } = transaction;
   const restarted = covered.flatMap(({ newId, ...task }) => (newId === null ? [] : { ...task, newId }));
@@ -273,6 +274,11 @@ export const undoRestarts = async (
   }
   const newHolds = returning.flatMap(
     (one) => holdAfterUndo(locked, one, finished.get(one.taskId)?.errorType ?? null) ?? [],
+  );
+  insertHoldEvents(
+    sql,
+    newHolds.map((hold) => ({ ...cause, kind: 'held', hold })),
+    locked.nowMs,
   );
   await changeTasks(
     transaction,

@@ -142,7 +142,7 @@ const restart: Action = {
       ),
     };
   },
-  undo: ({ transaction }, restarted) => undoRestarts(transaction, restarted),
+  undo: (step, restarted) => undoRestarts(step.transaction, restarted, causeOfStep(step)),
 };
 
 const deletion: Action = {

@@ -67,7 +67,8 @@ describe('A database that cannot store a write', () => {
 
   it('is reported although small writes commit, until no write has failed for a while', async () => {
     // MariaDB and MySQL 8.0 can abort when they roll back on a full disk, so there a trigger gives the error.
-    if (/^mysql (?!8\.0\.)/.test(server().name)) await asRoot('ALTER TABLE tasks TABLESPACE innodb_system');
+    if (/^mysql (?!8\.0\.)/.test(server().name))
+      await asRoot('ALTER TABLE payloads TABLESPACE innodb_system');
     else await failInserts('tasks', 1114, 'NEW.payload_bytes > 100');
     expect([await readiness(), await problem()]).toEqual([
       [200, 'ok'],

@@ -154,6 +154,17 @@ describe('The history of a thread', () => {
     expect(await eventsOf(threadId)).toMatchObject([{ kind: 'cancelled', by: { name: 'admin' } }]);
   });
 
+  it('names who has undone a restart as the cause of the hold that returns', async () => {
+    const { queue, threadId, ids, die } = await makeThread(1, strict);
+    await die();
+    const { id } = await operations.run({ action: 'restart', filter: { queue } });
+    await new OperationCalls((await signInAdmin(spool)).call).undo(id);
+    expect((await eventsOf(threadId)).filter(({ kind }) => kind === 'held')).toMatchObject([
+      { taskId: ids[0], by: { type: 'system' }, reason: `Task ${ids[0]} died.` },
+      { taskId: ids[0], by: { name: 'admin' }, reason: `Operation ${id} was undone.` },
+    ]);
+  });
+
   it('still counts a completed task that was deleted', async () => {
     const { threadId, ids, complete } = await makeThread(1);
     await complete();
