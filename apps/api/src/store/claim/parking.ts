@@ -25,8 +25,8 @@ const lockForParking = `
 const parkById =
   'UPDATE /* any order */ tasks t FORCE INDEX (PRIMARY) SET t.lane = t.limit_key WHERE t.id IN (?) AND t.limit_key IS NOT NULL';
 
-/** Reaches back before 1970, the earliest time of a task. */
-const everSeconds = 500 * 365 * 86_400;
+/** Reaches back before 1970, the earliest time of a task. OceanBase refuses an interval of 500 years. */
+const everSeconds = 200 * 365 * 86_400;
 
 export interface UnparkedSearch {
   readonly queueId: number;
