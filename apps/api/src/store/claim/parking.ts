@@ -13,9 +13,11 @@ import {
   type ReadyEntry,
 } from './ready-index.js';
 
+/** The interval has days and seconds, because OceanBase keeps each number in 32 bits. */
 const selectUnparked = `
   SELECT /* scan: the tasks without a key are passed over */ ${positionColumns}, payload_bytes ${fromMainLane}
-    AND ready_at >= NOW(3) - INTERVAL ? SECOND AND ready_at <= NOW(3) AND limit_key IS NOT NULL AND ${isAfterPosition}
+    AND ready_at >= NOW(3) - INTERVAL ? DAY - INTERVAL ? SECOND AND ready_at <= NOW(3)
+    AND limit_key IS NOT NULL AND ${isAfterPosition}
   ORDER BY ${positionColumns} LIMIT ?`;
 const selectStillUnparked =
   "SELECT /* any order */ id FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (?) AND lane = ''";
@@ -25,8 +27,9 @@ const lockForParking = `
 const parkById =
   'UPDATE /* any order */ tasks t FORCE INDEX (PRIMARY) SET t.lane = t.limit_key WHERE t.id IN (?) AND t.limit_key IS NOT NULL';
 
-/** Reaches back before 1970, the earliest time of a task. OceanBase refuses an interval of 500 years. */
-const everSeconds = 200 * 365 * 86_400;
+const daySeconds = 86_400;
+/** Reaches back before 1970, the earliest time of a task. */
+const everSeconds = 500 * 365 * daySeconds;
 
 export interface UnparkedSearch {
   readonly queueId: number;
@@ -42,7 +45,13 @@ export const findUnparked = async (
   { queueId, after, dueForMs, entries }: UnparkedSearch,
 ): Promise<ReadyEntry[]> => {
   const seconds = Math.min(everSeconds, Math.ceil(dueForMs / 1_000));
-  const values = [queueId, seconds, ...positionValues(after), entries];
+  const values = [
+    queueId,
+    Math.floor(seconds / daySeconds),
+    seconds % daySeconds,
+    ...positionValues(after),
+    entries,
+  ];
   const rows = await sql.rows<PositionRow & { payload_bytes: number }>(selectUnparked, values);
   return rows.map((row) => ({ payloadBytes: row.payload_bytes, ...positionOf(row) }));
 };

@@ -332,6 +332,9 @@ describe('A backlog of refused tasks in the main lane', () => {
 });
 
 describe('A search in the lane of a key', () => {
+  // The large backlog above can leave a bookmark on a slow machine. An enqueue then parks no task.
+  beforeAll(() => spool.application.app.get(TaskTransactions).cache.bookmarks.byQueue.clear());
+
   it.each([2, 10])('skips a few tasks of other types with one statement, for %i types', async (count) => {
     const queue = await here.makeQueue();
     const tasks = [...repeat(5, { type: 'other', limitKey: 'a' }), { type: 'type-1', limitKey: 'a' }];

@@ -1,9 +1,10 @@
 // @slow It has many cases on a real database.
-import { describe, expect, it } from '@jest/globals';
+import { beforeAll, describe, expect, it } from '@jest/globals';
 import { join as joinSchema, pageOf, routes } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { byHand } from '@spool/test-bed/support/database-faults.js';
 import { eventually, sweepOnce, until } from '@spool/test-bed/support/eventually.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { withoutRecording } from '@spool/test-bed/support/statement-recorder.js';
@@ -14,6 +15,11 @@ import { RecountJoins } from '../../../src/features/joins/recount-joins.job.js';
 import { problemReadsOf } from '../../support/problem-reads.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
+
+// A test's own run of the job would skip a join that a run in the background has locked.
+beforeAll(async () => {
+  for (const { application } of [spool, sibling]) await stopJobs(application, PruneJoins);
+});
 const operations = new OperationCalls(spool.call);
 const { problemsOf } = problemReadsOf(spool);
 

@@ -333,9 +333,10 @@ describe('The retention of events', () => {
     await operations.run({ action: 'cancel', filter: { ids: [ids[2]] } });
     await byHand(spool, 'DELETE FROM task_events WHERE id IN (?)', [ids]);
     const migrator = await connectDataSource({ url: spool.databaseUrl, poolSize: 1 });
-    await new CreateThreadHistory1764812000000()
-      .up(migrator.createQueryRunner())
-      .finally(() => migrator.destroy());
+    const runner = migrator.createQueryRunner();
+    // Spool migrates in UTC, and OceanBase's default is another time zone.
+    await runner.query("SET time_zone = '+00:00'");
+    await new CreateThreadHistory1764812000000().up(runner).finally(() => migrator.destroy());
     expect(await eventsOf(threadId)).toMatchObject([
       { kind: 'died' },
       { kind: 'died' },

@@ -317,15 +317,15 @@ describe('A look ahead', () => {
     await here.enqueueBatch(queue, [
       { limitKey: 'a' },
       { limitKey: 'a' },
-      {},
+      { priority: 9 },
       { priority: 0 },
       { threadId },
       { delayMs: 2 * hourMs },
     ]);
     const { ids, reasons } = await nextOf(queue);
     expect(reasons).toEqual([
-      'in_progress_limit',
       'rate_limit until',
+      'in_progress_limit',
       'behind_in_thread',
       'thread_held',
       'behind_in_thread',
