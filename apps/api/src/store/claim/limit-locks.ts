@@ -45,8 +45,12 @@ export const lockLimits = (sql: Sql, queues: readonly QueueRecord[]): void => {
 /** Takes the lock of the limits in a queue that has none, so that claims can wait until its tasks are parked. */
 export const lockForParking = (sql: Sql, queueId: number): void => sql.defer(lockQueueBuckets(1), [queueId]);
 
-/** Makes the next statement wait for the holder of {@link lockForParking}. */
-export const awaitParking = (sql: Sql, queueId: number): void => sql.defer(shareQueueBucket, [queueId]);
+/**
+ * Makes the next statement wait for the holder of {@link lockForParking}. On OceanBase, a locking read does not wait for
+ * a row whose insert is not committed, and a queue's first parking inserts that row.
+ */
+export const awaitParking = (sql: Sql, queueId: number): void =>
+  sql.defer(sql.serverKind === 'oceanbase' ? lockQueueBuckets(1) : shareQueueBucket, [queueId]);
 
 interface TurnsRow {
   queue_id: number;
