@@ -39,8 +39,8 @@ export const pathsToRead = ({ paths }: OpenApi, tables: Tables, states: readonly
   const queries: Record<string, string[]> = {
     '/v1/tasks': queues.flatMap((queue) => states.map((state) => `queue=${queue}&state=${state}`)),
     '/v1/thread-members': ['threadId=account-1'],
-    '/v1/thread-history': ['threadId=account-1'],
-    '/v1/thread-strip': ['threadId=account-1'],
+    '/v1/thread-history': ['threadId=account-1', 'threadId=document'],
+    '/v1/thread-strip': ['threadId=account-1', 'threadId=document'],
     '/v1/search': ['q=queue:orders', 'q=tag:eu'],
     '/v1/search/suggestions': ['text=ord'],
     '/v1/statistics': ['', 'queue=orders'],

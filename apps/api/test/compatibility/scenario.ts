@@ -65,6 +65,7 @@ export class Scenario {
     await this.writeOverrides();
     await this.writeSuspect();
     await this.writeVersions();
+    await this.writeDocuments();
     return { ...access, leases: this.leases, repeatable: this.repeatable };
   }
 
@@ -369,6 +370,23 @@ export class Scenario {
     await this.enqueue('versions', versionOf('superseded'));
     const { id, leaseToken } = await this.lease('versions', versionOf('released'));
     await this.post(`/v1/tasks/${id}/release`, { leaseToken });
+  }
+
+  /** A thread whose payloads have rows of their own. Its history has a completion, a death, a deletion and a hold. */
+  private async writeDocuments(): Promise<void> {
+    await this.putQueue('documents');
+    const taskOf = (type: string) => ({
+      threadId: 'document',
+      type,
+      payload: { type, text: text.repeat(100) },
+    });
+    const { id, leaseToken } = await this.lease('documents', taskOf('completed'));
+    await this.post(`/v1/tasks/${id}/complete`, { leaseToken });
+    await this.die('documents', taskOf('dead'));
+    await bodyOf(this.call, 'DELETE', `/v1/tasks/${await this.enqueue('documents', taskOf('deleted'))}`);
+    await this.enqueue('documents', taskOf('waiting'));
+    await this.post('/v1/threads/document/hold?queue=documents', { reason: text });
+    await this.post('/v1/threads/document/release?queue=documents', {});
   }
 
   private async writeSchedules(): Promise<void> {

@@ -135,9 +135,10 @@ describe.each(readReleases())('the data of the release $name', ({ name, dump, st
     const tables = await database.readTables();
     expect(tables['migrations']).toHaveLength(migrations.length);
     // Migrations raise the floor, and drop columns that nothing reads.
+    const [floor] = rowsOf('schema_floor');
     const expected = {
       ...recorded,
-      schema_floor: [{ id: 1, floor: '1764807000000' }],
+      schema_floor: [{ ...floor, floor: String(Math.max(Number(floor?.['floor'] ?? 0), 1_764_807_000_000)) }],
       rate_buckets: rowsOf('rate_buckets').map(({ yields: _yields, ...row }) => row),
       error_group_changes: rowsOf('error_group_changes').map(
         ({ error_type: _type, message: _message, ...row }) => row,
