@@ -28,6 +28,8 @@ async function checkReferences(check, page, url) {
         .locator('.VPSidebar')
         .getByRole('link', { name: `${language} API`, exact: true })
         .click();
+      // The manual's first page also has a link "Client".
+      await page.getByRole('heading', { level: 1, name: `${language} API` }).waitFor();
       await page.locator('.vp-doc').getByRole('link', { name, exact: true }).first().click();
       await page.waitForURL(`${url}api/${language.toLowerCase()}/**`);
       assert.match(await page.title(), /spool/i);
