@@ -41,7 +41,7 @@ const found = (started.length > 0 ? started : findPresentServers()).map(({ kind 
 const eachServer = found.length > 0 ? found : ['mariadb'];
 const withInnodb = eachServer.filter((kind) => kind !== 'oceanbase');
 /**
- * These test what OceanBase does not have: the options of mysqld, the migrations before its baseline, dumps of
+ * These test what OceanBase does not have: the options of mysqld, a standby, the migrations before its baseline, dumps of
  * MariaDB, packets of several statements, transactions across queues, bookmarks, LOCK TABLES, and in seekdb a detector of deadlocks.
  */
 const ofInnodb = [
@@ -57,6 +57,7 @@ const ofInnodb = [
   'process-list',
   'failover',
   'fences-and-losses',
+  'ordinary-installations',
   'backup-of-releases',
   'packets',
   'task-sql',
