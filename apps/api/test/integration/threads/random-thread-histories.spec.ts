@@ -174,6 +174,12 @@ const steps: Record<
   start: { run: (s) => s.withLease(() => undefined) },
   complete: { run: (s) => s.settle('complete'), weight: 2 },
   release: { run: (s) => s.withLease((lease) => here.release([lease])), bySpool: ['superseded'] },
+  // A task is superseded only if a newer version arrives while it runs, which separate steps rarely arrange.
+  releaseOutdated: {
+    run: (s) => s.withLease((lease) => s.enqueueVersion().then(() => here.release([lease]))),
+    bySpool: ['superseded'],
+    weight: 2,
+  },
   fail: { run: (s) => s.settle('fail', { error }), bySpool: deaths, weight: 2 },
   die: { run: (s) => s.settle('fail', { error, retryable: false }), bySpool: deaths, weight: 4 },
   lapse: { run: (s) => s.withLease(({ id }) => expireLeases(spool, [id])), bySpool: deaths },
