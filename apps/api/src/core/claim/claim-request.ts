@@ -25,6 +25,8 @@ export interface ClaimRequest {
   readonly wantsOnlySuccessors?: true;
   /** Set if the caller can be delayed briefly, to leave a slot or token to workers for other task types (L9). */
   readonly mayYield?: true;
+  /** How many claims in a row have just lost all their tasks to expiry (E1). */
+  readonly expiredClaims?: number;
   /** Set if the claim must be audited. Operators are audited, but workers that use API keys are not. */
   readonly audit?: AuditContext;
 }

@@ -102,7 +102,9 @@ export const claimTasks = async (
       return [];
     }
     const suspects = new Suspects(queue.id, group.requests, suspectHolders);
-    return [{ transaction, reader, group, queue, room, wanted: askedOf(group), types, suspects, isShared }];
+    const wanted = askedOf(group);
+    const misses = group.requests.reduce((most, { expiredClaims = 0 }) => Math.max(most, expiredClaims), 0);
+    return [{ transaction, reader, group, queue, room, wanted, types, suspects, misses, isShared }];
   });
 
   for (const round of roundsOf(claims)) {

@@ -192,6 +192,7 @@ describe('A long-poll queue', () => {
     for (let index = 0; index < 10; index += 1) await claimAt(index).loseAllToExpiry();
     await claimAt(10).give(['1']);
     expect(lucky.response).toEqual(['1']);
+    expect([0, 1, 10].map((index) => claimAt(index).requests[0].expiredClaims)).toEqual([undefined, 1, 10]);
 
     for (const first of [11, 22]) {
       const unlucky = add('unlucky');

@@ -204,7 +204,7 @@ export class LongPollQueue {
       this.batch = new Set(batch);
       const startedAtMs = performance.now();
       try {
-        const result = await claimFor(claim, batch);
+        const result = await claimFor(claim, batch, this.repeatsAfterExpiry);
         this.rest(rest.factor * (performance.now() - startedAtMs));
         this.distribute(present, batch, result);
       } catch (error) {
@@ -300,8 +300,12 @@ export class LongPollQueue {
   }
 }
 
-const claimFor = (claim: ClaimForAll, batch: readonly Waiter[]): Promise<ClaimResult> =>
+const claimFor = (
+  claim: ClaimForAll,
+  batch: readonly Waiter[],
+  expiredClaims: number,
+): Promise<ClaimResult> =>
   inTraces(
     batch.flatMap(({ traces }) => traces),
-    () => claim(batch.map(({ request }) => request)),
+    () => claim(batch.map(({ request }) => (expiredClaims === 0 ? request : { ...request, expiredClaims }))),
   );

@@ -63,8 +63,7 @@ describe('While 500 tasks expire each second (E1)', () => {
       if (tasks.length > 0) await here.complete(tasks);
       responses.push(dequeued, tasks);
     }
-    // Eleven claims in a row can lose their task by chance, which is rare.
-    expect(responses.filter((tasks) => tasks.length === 0).length).toBeLessThanOrEqual(1);
+    expect(responses.map((tasks) => tasks.length)).toEqual(responses.map(() => 1));
     expect(responses.flat().some(({ expiresAt }) => expiresAt !== undefined)).toBe(true);
     await here.pause(queue);
   });
