@@ -42,7 +42,8 @@ const eachServer = found.length > 0 ? found : ['mariadb'];
 const withInnodb = eachServer.filter((kind) => kind !== 'oceanbase');
 /**
  * These test what OceanBase does not have: the options of mysqld, a standby, the migrations before its baseline, dumps of
- * MariaDB, packets of several statements, transactions across queues, bookmarks, LOCK TABLES, and in seekdb a detector of deadlocks.
+ * MariaDB, packets of several statements, transactions across queues, bookmarks, LOCK TABLES, Group Replication, and in
+ * seekdb a detector of deadlocks.
  */
 const ofInnodb = [
   'early-claims',
@@ -66,6 +67,7 @@ const ofInnodb = [
   'old-snapshot',
   'hanging-commits',
   'stalled-server',
+  'large-transactions',
 ];
 const oneServer = eachServer.slice(0, 1);
 

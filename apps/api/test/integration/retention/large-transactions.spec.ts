@@ -5,7 +5,6 @@ import { countRows } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { makeDead, OperationCalls, workOff } from '@spool/test-bed/support/operation-calls.js';
-import { isOceanBase } from '@spool/test-bed/support/spool.js';
 import { repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
 import { OperationStepper } from '../../../src/features/operations/step-operations.job.js';
 import { PruneFinished } from '../../../src/features/retention/prune.job.js';
@@ -39,53 +38,51 @@ const whileRefusing = async (number: number, most: number, work: () => Promise<v
   }
 };
 
-// OceanBase has no Group Replication.
-if (!isOceanBase())
-  describe.each([
-    ['a group', 3100],
-    ['the tmpdir', 3],
-  ])('When %s refuses a transaction of the usual size, Spool', (_, number) => {
-    it('expires and prunes tasks in smaller transactions', async () => {
-      const queue = await here.makeQueue({ retention: { deadMs: 1 } });
-      await here.enqueueBatch(queue, repeat(600, { expiresAt: '2020-01-01T00:00:00Z' }));
-      await whileRefusing(number, 100, async () => {
-        // The trigger leaves a refused transaction open for a moment, and a job skips its locked rows until the next run.
-        for (const [Job, dead] of [
-          [ExpireTasks, 600],
-          [PruneFinished, 0],
-        ])
-          await until('the work of the job', async () => {
-            await spool.application.app.get(Job).run();
-            return (await countRows(spool, 'dead_tasks')) === dead;
-          });
-      });
-      expect(await countRows(spool, 'tasks')).toBe(0);
-      await expectConsistent(spool);
-    });
-
-    it('halves the step of an operation, and fails no task even if one alone is refused', async () => {
-      const queue = await here.makeQueue();
-      const ids = await makeDead(here, queue, repeat(100));
-      const { id } = await operations.create({ action: 'restart', filter: { queue } });
-      const step = () => spool.application.app.get(OperationStepper).stepGently(id, 'restart');
-      // A step is idle while the refused transaction before it still has its locks.
-      const stepOnce = () => until('a step', async () => (await step()) !== 'idle');
-
-      await whileRefusing(number, 0, () =>
-        expect(stepOnce()).rejects.toThrow(/refused the commit|cannot write/),
-      );
-      expect(await operations.get(id)).toMatchObject({ state: 'running', done: 0, failed: 0 });
-
-      await whileRefusing(number, 30, async () => {
-        await stepOnce();
-        expect(await operations.get(id)).toMatchObject({ done: 25, failed: 0 });
-        await until('the last step', async () => {
-          await step();
-          return (await operations.get(id)).state === 'completed';
+describe.each([
+  ['a group', 3100],
+  ['the tmpdir', 3],
+])('When %s refuses a transaction of the usual size, Spool', (_, number) => {
+  it('expires and prunes tasks in smaller transactions', async () => {
+    const queue = await here.makeQueue({ retention: { deadMs: 1 } });
+    await here.enqueueBatch(queue, repeat(600, { expiresAt: '2020-01-01T00:00:00Z' }));
+    await whileRefusing(number, 100, async () => {
+      // The trigger leaves a refused transaction open for a moment, and a job skips its locked rows until the next run.
+      for (const [Job, dead] of [
+        [ExpireTasks, 600],
+        [PruneFinished, 0],
+      ])
+        await until('the work of the job', async () => {
+          await spool.application.app.get(Job).run();
+          return (await countRows(spool, 'dead_tasks')) === dead;
         });
-      });
-      expect(await operations.get(id)).toMatchObject({ done: 100, failed: 0 });
-      expect(await workOff(here, queue)).toHaveLength(ids.length);
-      await expectConsistent(spool);
     });
+    expect(await countRows(spool, 'tasks')).toBe(0);
+    await expectConsistent(spool);
   });
+
+  it('halves the step of an operation, and fails no task even if one alone is refused', async () => {
+    const queue = await here.makeQueue();
+    const ids = await makeDead(here, queue, repeat(100));
+    const { id } = await operations.create({ action: 'restart', filter: { queue } });
+    const step = () => spool.application.app.get(OperationStepper).stepGently(id, 'restart');
+    // A step is idle while the refused transaction before it still has its locks.
+    const stepOnce = () => until('a step', async () => (await step()) !== 'idle');
+
+    await whileRefusing(number, 0, () =>
+      expect(stepOnce()).rejects.toThrow(/refused the commit|cannot write/),
+    );
+    expect(await operations.get(id)).toMatchObject({ state: 'running', done: 0, failed: 0 });
+
+    await whileRefusing(number, 30, async () => {
+      await stepOnce();
+      expect(await operations.get(id)).toMatchObject({ done: 25, failed: 0 });
+      await until('the last step', async () => {
+        await step();
+        return (await operations.get(id)).state === 'completed';
+      });
+    });
+    expect(await operations.get(id)).toMatchObject({ done: 100, failed: 0 });
+    expect(await workOff(here, queue)).toHaveLength(ids.length);
+    await expectConsistent(spool);
+  });
+});
