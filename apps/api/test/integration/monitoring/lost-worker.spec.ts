@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { expectNoRepairs } from '@spool/test-bed/support/consistency.js';
 import { byHand } from '@spool/test-bed/support/database-faults.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { problemReadsOf } from '../../support/problem-reads.js';
@@ -45,9 +46,12 @@ describe('A type whose worker has stopped', () => {
     const id = await enqueueSyncs(queue);
     const { causes } = await calls.explain(id);
     expect(causes).toEqual([{ code: 'no_worker_for_type', taskId: id, queue }]);
+    // The shifted tasks lie before the fronts of their lanes, which a job would repair.
+    const startJobs = await stopJobs(spool.application);
     await shiftTasks(-40);
     const problems = await problemsOf(queue);
     await shiftTasks(40);
+    startJobs();
     expect(problems).toMatchObject([{ kind: 'no-workers', numbers: { unhandledTasks: 50 } }]);
   });
 
