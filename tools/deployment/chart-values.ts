@@ -93,7 +93,7 @@ httpRoute:
 `;
 
 /** The packaged chart of the last release. */
-export const releasedChart = 'tools/deployment/releases/spool-0.13.0.tgz';
+export const releasedChart = 'tools/deployment/releases/spool-0.14.0.tgz';
 
 export const page = read('docs/running/kubernetes.md');
 

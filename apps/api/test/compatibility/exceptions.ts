@@ -11,13 +11,7 @@ interface Exception {
   readonly changelog: string;
 }
 
-const exceptions: readonly Exception[] = [
-  {
-    guard: 'limits',
-    matches: /^backlog(Sample|Tasks) is removed$/,
-    changelog: 'counts exactly, instead of taking a sample',
-  },
-];
+const exceptions: readonly Exception[] = [];
 
 /** Whether the changelog's first section, which the next release gets, has these words. */
 export const isInChangelog = (words: string): boolean =>
