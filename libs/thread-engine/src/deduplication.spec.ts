@@ -32,12 +32,13 @@ describe('The tasks of a request', () => {
   it('with replacing tasks, which change what later tasks are compared with', () => {
     const replacing = (text: string) => ({ ...request(text), isReplacing: true });
     const requests = [request('a'), replacing('a=2'), request('a=2'), replacing('a=3'), request('a=2')];
-    expect(deduplicate(requests, new Map([['a', first('7')]]))).toEqual([
+    expect(deduplicate([...requests, request('a=3')], new Map([['a', first('7')]]))).toEqual([
       known('7'),
       fresh(0),
       repeated(0),
       repeated(0),
       conflict('a', null),
+      repeated(0),
     ]);
   });
 

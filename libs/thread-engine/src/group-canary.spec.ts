@@ -94,18 +94,19 @@ describe('The canary tasks', () => {
   });
 
   it('come from the keys with the fewest failures if every key fails', () => {
-    const pending = pendingOf(['~a:1 -', '~a:2 -']).map((task) => ({
+    const pending = pendingOf(['~a:1 -', '~a:2 -', '~a:3 -']).map((task) => ({
       ...task,
-      failuresOfKey: 9 - task.index,
+      failuresOfKey: [8, 7, 9][task.index],
     }));
-    expect(pickCanaries(pending, [], 1)[0].task.index).toBe(1);
+    expect(pickCanaries(pending, [], 2).map(({ task }) => task.index)).toEqual([1, 0]);
   });
 
   it('are sought to the end for a healthy key, and for a while for a further key', () => {
     const repeated = [{ delay: delays.none, repeats: 1 }];
-    expect([mayFindBetter(repeated, 500), mayFindBetter(repeated, 16_000)]).toEqual([true, false]);
+    expect([mayFindBetter(repeated, 9_999), mayFindBetter(repeated, 10_000)]).toEqual([true, false]);
     expect(mayFindBetter([{ delay: delays.failing, repeats: 0 }], 16_000)).toBe(true);
     expect(mayFindBetter([{ delay: delays.failing, repeats: 0 }], 50_000)).toBe(false);
+    expect(mayFindBetter([{ delay: delays.none }, { delay: delays.paused }], 1_000_000)).toBe(true);
     expect(mayFindBetter([{ delay: delays.none, repeats: 0 }], 500)).toBe(false);
   });
 });
