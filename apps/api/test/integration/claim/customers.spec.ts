@@ -6,6 +6,7 @@ import { until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs, withoutJobs } from '@spool/test-bed/support/jobs.js';
 import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
+import { LimitWaits } from '../../../src/core/replica/limit-waits.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
 import { ParkBacklogs } from '../../../src/features/leases/park-backlogs.job.js';
 import { ReadyReader } from '../../../src/store/claim/ready-reader.js';
@@ -224,6 +225,8 @@ describe('Tasks with a key in the main lane', () => {
     const { id } = await here.enqueue(queue, { limitKey: 'b' });
     await here.enqueueBatch(queue, tasksOf('aa'));
     await here.call('PATCH', `/v1/tasks/${id}`, { priority: 0 });
+    // After an interrupted lock wait, which the jobs of earlier tests can cause, claims wait for nothing for 30 seconds.
+    const frozen = jest.spyOn(LimitWaits.prototype, 'mayBeFrozen').mockReturnValue(false);
     const waits = countStatements(spool.database, /rate_buckets .* LOCK IN SHARE MODE/);
     let taking = Promise.resolve('');
     await spool.database.write(async (sql) => {
@@ -236,6 +239,7 @@ describe('Tasks with a key in the main lane', () => {
       await until('a wait for the parking', () => waits() > 0);
     });
     expect(await taking).toBe('b');
+    frozen.mockRestore();
     startJob();
   });
 });

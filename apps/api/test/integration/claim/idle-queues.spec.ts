@@ -11,6 +11,7 @@ import { IdleQueues } from '../../../src/core/long-poll/idle-queues.js';
 import { WokenQueues } from '../../../src/core/long-poll/woken-queues.js';
 import { JOBS } from '../../../src/scheduler/job-scheduler.js';
 import { Bookmarks, QueueBookmark } from '../../../src/store/bookmarks/bookmarks.js';
+import { PrimaryServer } from '../../../src/features/failover/primary-server.js';
 import { PruneFinished } from '../../../src/features/retention/prune.job.js';
 import { WorkersSeen } from '../../../src/store/leases/workers.js';
 
@@ -23,7 +24,13 @@ beforeAll(async () => {
   for (const { application } of [spool, sibling]) await stopJobs(application);
 });
 
-beforeEach(() => spool.database.read((sql) => sql.change('DELETE FROM transaction_marks')));
+/** The replicas forget their last commits first. Otherwise they would take them for lost, and write that down. */
+const deleteMarkers = async () => {
+  for (const { application } of [spool, sibling]) application.app.get(PrimaryServer)['lastCommit'] = null;
+  await spool.database.read((sql) => sql.change('DELETE FROM transaction_marks'));
+};
+
+beforeEach(deleteMarkers);
 
 const makeQueues = (count: number) => Promise.all(Array.from({ length: count }, () => here.makeQueue()));
 const idOf = async (queue: string): Promise<number> =>
@@ -222,7 +229,7 @@ describe('The commit markers', () => {
 
   it('name a queue in a further row if it is woken after the ids, and any queue if there are too many', async () => {
     const namesOf = async (early: number[], late: number[]) => {
-      await byHandWithoutMarker('DELETE FROM transaction_marks');
+      await deleteMarkers();
       await spool.database.write(async (sql) => {
         const woken = [...early];
         sql.wakesOnly(() => woken);
@@ -248,7 +255,7 @@ describe('The commit markers', () => {
 
   it('of everyday calls and of the background jobs never say "any queue"', async () => {
     const queue = await here.makeQueue();
-    await byHandWithoutMarker('DELETE FROM transaction_marks');
+    await deleteMarkers();
     await here.enqueueBatch(queue, repeat(3, { threadId: 'a' }));
     const first = await here.takeOne(queue);
     await here.keepalive([first]);
