@@ -91,6 +91,30 @@ describe('A paused key', () => {
     expect(count()).toBeGreaterThan(0);
   });
 
+  it.each([3, 5_100])('holds back %i tasks that are parked during the read', async (count) => {
+    const queue = await here.makeQueue();
+    await enqueueOld(queue, count, { limitKey: 'a' });
+    await change(queue, 'pause');
+    const moveTo = (lane) => byHand(spool, `UPDATE tasks SET lane = ? WHERE ${ofQueue}`, [lane, queue]);
+    await moveTo('');
+    const [{ id }] = await readRows(spool, 'SELECT id FROM queues WHERE name = ?', [queue]);
+    let parking;
+    const { queues } = await database().read((sql) => {
+      const rows = sql.rows.bind(sql);
+      sql.rows = async (statement, values) => {
+        const found = await rows(statement, values);
+        if (statement.includes('AS is_pause') && values[0] === id) await (parking ??= moveTo('a'));
+        return found;
+      };
+      return readInstallationNumbers(sql, watch);
+    });
+    expect(parking).toBeDefined();
+    expect(queues.find(({ name }) => name === queue)).toMatchObject({
+      oldestReadyAgeMs: 0,
+      overridden: { count },
+    });
+  });
+
   it('is only a note without workers, and hides no task behind its backlog', async () => {
     const queue = await here.makeQueue();
     await enqueueOld(queue, 1_200, { limitKey: 'a' });

@@ -162,14 +162,19 @@ const countRestricted = async (
  * reached count among the others.
  */
 const readSplit = async (sql: Sql, queue: QueueRecord, ready: number) => {
-  const restricted = await readRestrictedKeys(sql, queue);
-  const main = await (ready <= wholeQueueTasks ? readWholeMainLane : readMainLane)(sql, queue.id, restricted);
+  const first = await readRestrictedKeys(sql, queue);
+  const main = await (ready <= wholeQueueTasks ? readWholeMainLane : readMainLane)(sql, queue.id, first);
+  const inMainLane = Map.groupBy(main.restricted, keyOf);
+  // A key's tasks can be parked between these two reads, and then neither has seen them.
+  const mayHaveMissed = [...first.keys].some(
+    ([key, { laneSinceMs }]) => laneSinceMs === undefined && !inMainLane.has(key),
+  );
+  const restricted = mayHaveMissed ? await readRestrictedKeys(sql, queue) : first;
   const parked = await readGroups(
     sql,
     selectOtherParked,
     priorities.map((priority) => [queue.id, priority, ...restricted.values]),
   );
-  const inMainLane = Map.groupBy(main.restricted, keyOf);
   const sinceMsByLane = new Map<string, number>();
   for (const [key, { laneSinceMs }] of restricted.keys)
     if (laneSinceMs !== undefined) sinceMsByLane.set(key, laneSinceMs);
