@@ -122,7 +122,8 @@ export const readOldestReady = async (
   sql: Sql,
   queueIds: readonly number[],
 ): Promise<Map<number, number>> => {
-  const found = await Promise.all([readFirsts(sql, queueIds), readLaneFronts(sql, queueIds)]);
+  // Tasks move from the main lane into the other lanes, so reading in this order misses none.
+  const found = [await readFirsts(sql, queueIds), await readLaneFronts(sql, queueIds)];
   const byQueue = Map.groupBy(found.flat(), ({ queueId }) => queueId);
   const oldest = await Promise.all(
     [...byQueue].map(async ([id, firsts]) => [id, await oldestOfQueue(sql, id, firsts)] as const),

@@ -1,4 +1,5 @@
 // @slow It fills a queue with thousands of tasks for each test.
+import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
@@ -86,6 +87,27 @@ describe('The oldest ready task', () => {
     await add(1, "'m'", { minutes: 9 });
     await makeStale('%');
     expect(await minutesWaited(100)).toBe(9);
+  });
+
+  it('is found if it is parked while the main lane is read', async () => {
+    const { id, add } = await setUpQueue();
+    await add(1, "'urgent'", { minutes: 1, priority: 0 });
+    await add(1, "'old'", { minutes: 9 });
+    await byHand(spool, "UPDATE tasks SET lane = ''");
+    let reads = 0;
+    const oldest = await spool.application.app.get(Database).read((sql) => {
+      const rows = sql.rows.bind(sql);
+      sql.rows = async (statement, values) => {
+        if (statement.includes('AND ready_priority >= ?') && (reads += 1) === 2) {
+          // The pause lets a read of the other lanes finish first, if one is under way.
+          await pause(200);
+          await byHand(spool, "UPDATE tasks SET lane = limit_key WHERE limit_key = 'old'");
+        }
+        return await rows(statement, values);
+      };
+      return readOldestReady(sql, [id]);
+    });
+    expect([reads, Math.round((Date.now() - oldest.get(id)) / 60_000)]).toEqual([2, 9]);
   });
 
   it('is found behind hundreds of busy lanes', async () => {

@@ -157,6 +157,20 @@ const countRestricted = async (
   return { count: Math.max(Math.min(seen, pageRows), count + ofOtherKeys), isEstimate };
 };
 
+/** Reads again the keys of which no task was found. Their tasks may have been parked before the main lane was read. */
+const withLateLanes = async (
+  sql: Sql,
+  queue: QueueRecord,
+  { keys, values }: Restricted,
+  inMainLane: ReadonlyMap<string, unknown>,
+): Promise<Restricted> => {
+  const unseen = [...keys].filter(([key, one]) => one.laneSinceMs === undefined && !inMainLane.has(key));
+  if (unseen.length === 0) return { keys, values };
+  const { keys: later } = await readRestrictedKeys(sql, queue);
+  const renewed = unseen.map(([key, one]) => [key, later.get(key) ?? one] as const);
+  return { keys: new Map([...keys, ...renewed]), values };
+};
+
 /**
  * Splits a queue's ready tasks into those of paused or limited keys, and the others. Tasks that no read or sample has
  * reached count among the others.
@@ -165,11 +179,7 @@ const readSplit = async (sql: Sql, queue: QueueRecord, ready: number) => {
   const first = await readRestrictedKeys(sql, queue);
   const main = await (ready <= wholeQueueTasks ? readWholeMainLane : readMainLane)(sql, queue.id, first);
   const inMainLane = Map.groupBy(main.restricted, keyOf);
-  // A key's tasks can be parked between these two reads, and then neither has seen them.
-  const mayHaveMissed = [...first.keys].some(
-    ([key, { laneSinceMs }]) => laneSinceMs === undefined && !inMainLane.has(key),
-  );
-  const restricted = mayHaveMissed ? await readRestrictedKeys(sql, queue) : first;
+  const restricted = await withLateLanes(sql, queue, first, inMainLane);
   const parked = await readGroups(
     sql,
     selectOtherParked,
