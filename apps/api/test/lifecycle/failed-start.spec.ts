@@ -20,11 +20,17 @@ const countConnections = async (): Promise<number> => {
   return (await observer().query<RowDataPacket[]>(others))[0].length;
 };
 
-/** The server lists a closed connection for a moment. One that is left open would stay for ten seconds. */
+/**
+ * The server lists a closed connection for a moment, and a side connection may still open to end a session that was cut.
+ * A connection that is left open would stay for ten seconds.
+ */
 const expectNoConnection = async (): Promise<void> => {
-  let looks = 0;
-  await until('closed connections', async () => (await countConnections()) === 0 || (looks += 1) > 50);
-  expect(await countConnections()).toBe(0);
+  let [looks, emptyInRow] = [0, 0];
+  await until('closed connections', async () => {
+    emptyInRow = (await countConnections()) === 0 ? emptyInRow + 1 : 0;
+    return emptyInRow === 5 || (looks += 1) > 55;
+  });
+  expect(emptyInRow).toBe(5);
 };
 
 describe('A start closes its connections to the database', () => {
