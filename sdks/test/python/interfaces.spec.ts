@@ -40,8 +40,8 @@ describe('The guard of Python @nightly', () => {
     [
       'a removed method',
       '_worker.py',
-      'def default_handler(',
-      'def _handler(',
+      'def default_handler[',
+      'def _handler[',
       'Worker.default_handler: Public object was removed',
     ],
     ['a removed export', '__init__.py', 'from ._push import verify_push\n', '', 'verify_push'],
@@ -62,8 +62,8 @@ describe('The guard of Python @nightly', () => {
     [
       'a removed method of a private base',
       'testing.py',
-      'def enqueued(',
-      'def stored(',
+      'def enqueued[',
+      'def stored[',
       'FakeClient.enqueued: Public',
     ],
     [
