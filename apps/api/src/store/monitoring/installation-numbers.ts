@@ -275,10 +275,9 @@ const splitOf = ({ overridden }: Counted): OverriddenTasks | undefined =>
  */
 const needsOldest = (queue: Counted): boolean => {
   const split = splitOf(queue);
-  return (
-    split === undefined ||
-    (split.othersSinceMs === Infinity && queue.tasks.ready > split.ignored && !hasWorkers(queue))
-  );
+  if (split === undefined) return true;
+  const hasUnreadOthers = !split.hasAllOthers && queue.tasks.ready > split.ignored;
+  return hasUnreadOthers && split.othersSinceMs === Infinity && !hasWorkers(queue);
 };
 
 /** Finds a queue's types that no worker asks for. Skips the read if a worker accepts all types. */

@@ -48,6 +48,26 @@ const numbersOf = async (queue: string) =>
   (await database().read((sql) => readInstallationNumbers(sql, watch))).queues.find(
     ({ name }) => name === queue,
   );
+/** Reads the numbers, and calls `interrupt` after the queue's first statement that includes `text`. */
+const numbersInterrupted = async (queue: string, text: string, interrupt) => {
+  const [{ id }] = await readRows(spool, 'SELECT id FROM queues WHERE name = ?', [queue]);
+  let interruption;
+  const { queues } = await database().read((sql) => {
+    const rows = sql.rows.bind(sql);
+    sql.rows = async (statement, values) => {
+      const found = await rows(statement, values);
+      if (statement.includes(text) && values[0] === id) await (interruption ??= interrupt());
+      return found;
+    };
+    return readInstallationNumbers(sql, watch);
+  });
+  expect(interruption).toBeDefined();
+  return queues.find(({ name }) => name === queue);
+};
+const setLane = (queue: string, key: string, lane: string) =>
+  byHand(spool, `UPDATE tasks SET lane = ? WHERE ${ofQueue} AND limit_key = ?`, [lane, queue, key]);
+const moveToMainLane = (queue: string, key: string) => setLane(queue, key, '');
+const park = (queue: string, key: string) => setLane(queue, key, key);
 const numbersAgo = async (queue: string, agoMs = steadyMs) => {
   // This call stores the workers that the replica has seen.
   await spool.call('GET', '/v1/workers');
@@ -95,24 +115,30 @@ describe('A paused key', () => {
     const queue = await here.makeQueue();
     await enqueueOld(queue, count, { limitKey: 'a' });
     await change(queue, 'pause');
-    const moveTo = (lane) => byHand(spool, `UPDATE tasks SET lane = ? WHERE ${ofQueue}`, [lane, queue]);
-    await moveTo('');
-    const [{ id }] = await readRows(spool, 'SELECT id FROM queues WHERE name = ?', [queue]);
-    let parking;
-    const { queues } = await database().read((sql) => {
-      const rows = sql.rows.bind(sql);
-      sql.rows = async (statement, values) => {
-        const found = await rows(statement, values);
-        if (statement.includes('AS is_pause') && values[0] === id) await (parking ??= moveTo('a'));
-        return found;
-      };
-      return readInstallationNumbers(sql, watch);
-    });
-    expect(parking).toBeDefined();
-    expect(queues.find(({ name }) => name === queue)).toMatchObject({
+    await moveToMainLane(queue, 'a');
+    expect(await numbersInterrupted(queue, 'AS is_pause', () => park(queue, 'a'))).toMatchObject({
       oldestReadyAgeMs: 0,
       overridden: { count },
     });
+  });
+
+  it.each([
+    ['other tasks arrive', 'AS is_pause', (queue) => enqueueOld(queue, 20, { limitKey: 'c' }, 0)],
+    ['a burst arrives', 'AS is_pause', (queue) => enqueueOld(queue, 1_500, { limitKey: 'c' }, 0)],
+    ['the other tasks leave', 'AS is_pause', (_queue, others) => here.delete(others)],
+    ['the other tasks are parked', 'few ready tasks', (queue) => park(queue, 'b')],
+    ['they are parked after the main lane was read', 'few ready tasks', (queue) => park(queue, 'a')],
+  ])('has the right number of tasks and adds no wait if %s', async (_event, statement, interrupt) => {
+    const queue = await here.makeQueue();
+    await enqueueOld(queue, 3, { limitKey: 'a' });
+    await change(queue, 'pause');
+    await here.enqueueBatch(queue, repeat(10, { limitKey: 'b' }));
+    const others = await readRows(spool, `SELECT id FROM tasks WHERE ${ofQueue} AND limit_key = 'b'`, [
+      queue,
+    ]);
+    for (const key of ['a', 'b']) await moveToMainLane(queue, key);
+    const numbers = await numbersInterrupted(queue, statement, () => interrupt(queue, idsOf(others)));
+    expect([numbers.overridden.count, Math.floor(numbers.oldestReadyAgeMs / 60_000)]).toEqual([3, 0]);
   });
 
   it('is only a note without workers, and hides no task behind its backlog', async () => {

@@ -25,17 +25,16 @@ import { type KeyUsage, readKeyUsages } from './key-rooms.js';
 import { mostTasks, type ReadyKeys } from './ready-keys.js';
 import {
   countOf,
-  estimateRestricted,
   groupOf,
   type GroupRow,
-  hasBacklog,
+  keyOf,
   type MainLane,
-  pageRows,
   readMainLane,
   readOfOtherTypes,
   type ReadyGroup,
   wholeQueueTasks,
 } from './ready-sample.js';
+import { countRestricted } from './restricted-count.js';
 import { readRestrictedKeys, type Restricted, restricts } from './restricted-keys.js';
 import type { KeyReading, RoomWatch, UnusedRoom } from './room-watch.js';
 
@@ -62,6 +61,8 @@ export interface OverriddenTasks {
   readonly keysWithRoom: ReadonlyMap<string, UnusedRoom>;
   /** When the oldest ready task that is not ignored began to wait. Infinity if no such task was found. */
   readonly othersSinceMs: number;
+  /** Whether the read has reached every task whose key is neither paused nor limited. */
+  readonly hasAllOthers: boolean;
   /** How many of the sampled tasks that are not ignored have a type that no worker asks for. */
   readonly unhandled: number;
   readonly unhandledTypes: readonly (string | null)[];
@@ -95,10 +96,6 @@ const selectOtherParked = `
     JOIN tasks t FORCE INDEX (tasks_ready) ON t.queue_id = n.queue_id AND t.lane = n.lane AND t.ready_at <= NOW(3)
     WHERE n.queue_id = ? AND n.ready_priority = ? AND NOT (${restricts})
     ORDER BY n.ready_at, n.id LIMIT ${most.atFront}) r GROUP BY r.lane, r.type)`;
-const countRestrictedParked = `
-  SELECT /* scan: index entries, up to a limit */ COUNT(*) AS tasks FROM (SELECT 1 FROM overrides o FORCE INDEX (PRIMARY)
-    STRAIGHT_JOIN tasks t FORCE INDEX (tasks_ready) ON t.queue_id = o.queue_id AND t.lane = o.limit_key
-    WHERE o.queue_id = ? AND ${restricts} AND t.ready_at <= NOW(3) LIMIT ${pageRows}) r`;
 const fromLane = `FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND lane = ? AND ${everyPriority} AND ${isDue}
   ORDER BY ${positionColumns} LIMIT ?`;
 const selectLaneFront = `
@@ -111,7 +108,6 @@ const selectKeysOfTasks = `
 
 const earliestMsOf = (groups: readonly ReadyGroup[]): number =>
   groups.reduce((earliest, { sinceMs }) => Math.min(earliest, sinceMs), Infinity);
-const keyOf = ({ limitKey }: ReadyGroup): string => limitKey ?? '';
 const roomOf = (usage: KeyUsage): number => allowanceOf(usage.limit, usage, usage.nowMs);
 
 const readGroups = async (sql: Sql, select: string, values: readonly unknown[][]): Promise<ReadyGroup[]> =>
@@ -128,33 +124,6 @@ const readWholeMainLane = async (sql: Sql, queueId: number, { keys }: Restricted
     hasAllOthers: true,
     endsInBacklog: false,
   };
-};
-
-/** Counts the tasks of restricted keys in a queue whose other tasks are too many to read. */
-const countRestricted = async (
-  sql: Sql,
-  queueId: number,
-  restricted: Restricted,
-  { ready, main }: { readonly ready: number; readonly main: MainLane },
-) => {
-  const { restricted: inMainLane, endsInBacklog } = main;
-  const [parked] = await sql.rows<Pick<GroupRow, 'tasks'>>(countRestrictedParked, [
-    queueId,
-    ...restricted.values,
-  ]);
-  const seen = countOf(inMainLane) + Number(parked?.tasks ?? 0);
-  if (seen < pageRows && !endsInBacklog) return { count: seen, isEstimate: false };
-  // The unread tasks of a limited key may well have room, unless the key is known to have a backlog.
-  const byKey = Map.groupBy(inMainLane, keyOf);
-  const withBacklog = [...restricted.keys].filter(
-    ([key, one]) =>
-      one.isPause || one.laneSinceMs !== undefined || hasBacklog(one, countOf(byKey.get(key) ?? [])),
-  );
-  const keys = new Set(withBacklog.map(([key]) => key));
-  const ofOtherKeys = countOf(inMainLane.filter((group) => !keys.has(keyOf(group))));
-  if (keys.size === 0) return { count: ofOtherKeys, isEstimate: false };
-  const { count, isEstimate } = await estimateRestricted(sql, queueId, ready, keys);
-  return { count: Math.max(Math.min(seen, pageRows), count + ofOtherKeys), isEstimate };
 };
 
 /** Reads again the keys of which no task was found. Their tasks may have been parked before the main lane was read. */
@@ -179,12 +148,14 @@ const readSplit = async (sql: Sql, queue: QueueRecord, ready: number) => {
   const first = await readRestrictedKeys(sql, queue);
   const main = await (ready <= wholeQueueTasks ? readWholeMainLane : readMainLane)(sql, queue.id, first);
   const inMainLane = Map.groupBy(main.restricted, keyOf);
-  const restricted = await withLateLanes(sql, queue, first, inMainLane);
-  const parked = await readGroups(
-    sql,
-    selectOtherParked,
-    priorities.map((priority) => [queue.id, priority, ...restricted.values]),
-  );
+  const [restricted, parked] = await Promise.all([
+    withLateLanes(sql, queue, first, inMainLane),
+    readGroups(
+      sql,
+      selectOtherParked,
+      priorities.map((priority) => [queue.id, priority, ...first.values]),
+    ),
+  ]);
   const sinceMsByLane = new Map<string, number>();
   for (const [key, { laneSinceMs }] of restricted.keys)
     if (laneSinceMs !== undefined) sinceMsByLane.set(key, laneSinceMs);
@@ -196,13 +167,15 @@ const readSplit = async (sql: Sql, queue: QueueRecord, ready: number) => {
   const hasAllOthers = main.hasAllOthers && hasAllParked;
   // The backlog of one key can fill `parked`, and hide an older task of another key.
   const fronts = hasAllParked ? [] : await readLaneFronts(sql, [queue.id], new Set(restricted.keys.keys()));
-  const { count, isEstimate } = hasAllOthers
-    ? { count: ready, isEstimate: false }
-    : await countRestricted(sql, queue.id, restricted, { ready, main });
-  // Only keys that are limited and not paused have a usage.
-  const usages = await readKeyUsages(sql, queue, [...sinceMsByKey.keys()]);
+  const [{ count, isEstimate }, usages] = await Promise.all([
+    sinceMsByKey.size === 0
+      ? { count: 0, isEstimate: false }
+      : countRestricted(sql, queue.id, restricted, { ready, main, others: countOf(others), hasAllOthers }),
+    // Only keys that are limited and not paused have a usage.
+    readKeyUsages(sql, queue, [...sinceMsByKey.keys()]),
+  ]);
   return {
-    count: sinceMsByKey.size === 0 ? 0 : Math.min(count, ready - countOf(others)),
+    count,
     isEstimate,
     restricted,
     inMainLane,
@@ -368,6 +341,7 @@ export const readOverriddenTasks = async (
     sinceMsByKey: needsWaits ? await readWaitStarts(sql, queue.id, split) : sinceMsByKey,
     keysWithRoom: rooms,
     othersSinceMs,
+    hasAllOthers: split.hasAllOthers,
     unhandled,
     unhandledTypes: [...new Set(counted.filter(isUnhandled).map(({ type }) => type))],
     readyKeys:

@@ -106,6 +106,8 @@ const skipping = (wanted: Iterable<string>, { keys }: Restricted) => {
   };
 };
 
+export const keyOf = ({ limitKey }: ReadyGroup): string => limitKey ?? '';
+
 export const countOf = (groups: readonly Pick<ReadyGroup, 'tasks'>[]): number =>
   groups.reduce((sum, { tasks }) => sum + tasks, 0);
 
