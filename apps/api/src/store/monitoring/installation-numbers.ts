@@ -187,7 +187,8 @@ export const phasesOf = (
 ): PhaseCounts => {
   const eligible = atLeastZero(counters.live - counters.inProgress - counters.waiting);
   const isFutureWhole = walk.future < walk.limit;
-  const ready = isFutureWhole ? atLeastZero(eligible - walk.future) : Math.min(eligible, walk.ready);
+  // The walk comes after the counters. Tasks that were delayed in between must not hide the ready ones that it has seen.
+  const ready = Math.min(eligible, Math.max(walk.ready, isFutureWhole ? eligible - walk.future : 0));
   const notDue = eligible - ready;
   const backoff = walk.future === 0 ? 0 : Math.round((notDue * walk.backoff) / walk.future);
   return {
@@ -260,9 +261,10 @@ const withOverrides = async (
       ),
     );
   watch.keepOnly(new Set(splits.keys()));
-  return queues.map((queue) =>
-    splits.has(queue.id) ? { ...queue, overridden: splits.get(queue.id) } : queue,
-  );
+  return queues.map((queue) => {
+    const overridden = splits.get(queue.id);
+    return overridden ? { ...queue, tasks: { ...queue.tasks, ready: overridden.ready }, overridden } : queue;
+  });
 };
 
 /** A queue's split into overridden tasks and others, if it changes the queue's age and its types without a worker. */
@@ -275,9 +277,10 @@ const splitOf = ({ overridden }: Counted): OverriddenTasks | undefined =>
  */
 const needsOldest = (queue: Counted): boolean => {
   const split = splitOf(queue);
-  if (split === undefined) return true;
-  const hasUnreadOthers = !split.hasAllOthers && queue.tasks.ready > split.ignored;
-  return hasUnreadOthers && split.othersSinceMs === Infinity && !hasWorkers(queue);
+  return (
+    split === undefined ||
+    (split.othersSinceMs === Infinity && queue.tasks.ready > split.ignored && !hasWorkers(queue))
+  );
 };
 
 /** Finds a queue's types that no worker asks for. Skips the read if a worker accepts all types. */

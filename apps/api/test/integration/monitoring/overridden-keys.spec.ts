@@ -56,7 +56,7 @@ const numbersInterrupted = async (queue: string, text: string, interrupt) => {
     const rows = sql.rows.bind(sql);
     sql.rows = async (statement, values) => {
       const found = await rows(statement, values);
-      if (statement.includes(text) && values[0] === id) await (interruption ??= interrupt());
+      if (statement.includes(text) && [values[0]].flat().includes(id)) await (interruption ??= interrupt());
       return found;
     };
     return readInstallationNumbers(sql, watch);
@@ -139,6 +139,30 @@ describe('A paused key', () => {
     for (const key of ['a', 'b']) await moveToMainLane(queue, key);
     const numbers = await numbersInterrupted(queue, statement, () => interrupt(queue, idsOf(others)));
     expect([numbers.overridden.count, Math.floor(numbers.oldestReadyAgeMs / 60_000)]).toEqual([3, 0]);
+  });
+
+  it('adds no wait if delayed tasks arrive after the counters were read', async () => {
+    const queue = await here.makeQueue();
+    await enqueueOld(queue, 30, { limitKey: 'a' });
+    await change(queue, 'pause');
+    const delay = () => here.enqueueBatch(queue, repeat(40, { limitKey: 'b', delayMs: hourMs }));
+    expect(await numbersInterrupted(queue, 'SUM(completed)', delay)).toMatchObject({
+      oldestReadyAgeMs: 0,
+      tasks: { ready: 30 },
+      overridden: { count: 30 },
+    });
+  });
+
+  it('leaves no other ready task if some of its tasks leave during the read', async () => {
+    const queue = await here.makeQueue();
+    await enqueueOld(queue, 5, { limitKey: 'a' });
+    await change(queue, 'pause');
+    const leaving = await readRows(spool, `SELECT id FROM tasks WHERE ${ofQueue} LIMIT 2`, [queue]);
+    expect(await numbersInterrupted(queue, 'AS is_pause', () => here.delete(idsOf(leaving)))).toMatchObject({
+      oldestReadyAgeMs: 0,
+      tasks: { ready: 3 },
+      overridden: { count: 3 },
+    });
   });
 
   it('is only a note without workers, and hides no task behind its backlog', async () => {

@@ -47,6 +47,8 @@ export interface KeyRestriction {
 
 /** A queue's ready tasks, split into those that overrides hold back (`count`) and the others. */
 export interface OverriddenTasks {
+  /** All ready tasks. This replaces the earlier count, because alerts subtract `count` from it. */
+  readonly ready: number;
   readonly count: number;
   /** Whether `count` and `ignored` come from a sample. */
   readonly isEstimate: boolean;
@@ -61,8 +63,6 @@ export interface OverriddenTasks {
   readonly keysWithRoom: ReadonlyMap<string, UnusedRoom>;
   /** When the oldest ready task that is not ignored began to wait. Infinity if no such task was found. */
   readonly othersSinceMs: number;
-  /** Whether the read has reached every task whose key is neither paused nor limited. */
-  readonly hasAllOthers: boolean;
   /** How many of the sampled tasks that are not ignored have a type that no worker asks for. */
   readonly unhandled: number;
   readonly unhandledTypes: readonly (string | null)[];
@@ -175,6 +175,7 @@ const readSplit = async (sql: Sql, queue: QueueRecord, ready: number) => {
     readKeyUsages(sql, queue, [...sinceMsByKey.keys()]),
   ]);
   return {
+    ready: hasAllOthers && count > 0 ? count + countOf(others) : ready,
     count,
     isEstimate,
     restricted,
@@ -333,15 +334,15 @@ export const readOverriddenTasks = async (
     if (room.tasks > 0) counted.push(...rows);
     othersSinceMs = Math.min(othersSinceMs, Math.max(earliestMsOf(rows), room.sinceMs));
   }
-  const withinReady = (tasks: number): number => Math.min(ready, Math.max(0, tasks));
+  const withinReady = (tasks: number): number => Math.min(split.ready, Math.max(0, tasks));
   return {
+    ready: split.ready,
     count: withinReady(count),
     isEstimate: split.isEstimate,
     ignored: withinReady(ignored),
     sinceMsByKey: needsWaits ? await readWaitStarts(sql, queue.id, split) : sinceMsByKey,
     keysWithRoom: rooms,
     othersSinceMs,
-    hasAllOthers: split.hasAllOthers,
     unhandled,
     unhandledTypes: [...new Set(counted.filter(isUnhandled).map(({ type }) => type))],
     readyKeys:
