@@ -14,7 +14,7 @@ const archives = {
 };
 
 /** The last release, which is the only one whose libraries are recorded. */
-export const lastRelease = { name: '0.14.0', commit: 'f9de2325' };
+export const lastRelease = { name: '0.14.0', commit: 'b334fe76' };
 
 export const releasedJar = (release: string, module: string): string =>
   path.join(recordings, release, `${module}.jar`);
