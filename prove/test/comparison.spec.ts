@@ -233,6 +233,21 @@ describe('The times of a call', () => {
     expect(compareTimes(world.model, entry, { ...noResults, results })).toHaveLength(count);
   });
 
+  it.each([{ verb: 'release', delayMs: 300 }, { verb: 'release', delayMs: 0 }, { verb: 'fail' }])(
+    'D2: a superseded task that is cancelled by %j has no differences',
+    (item) => {
+      const task = { queue: 'w-fair', threadId: null, payload: 'p', dedupKey: 'k', dedupMode: 'replace' };
+      perform(world.model, { kind: 'enqueue', tasks: [task] }, 1);
+      const items = [{ ...item, ...claim('w-fair', 2) }];
+      perform(world.model, { kind: 'enqueue', tasks: [{ ...task, payload: 'q' }] }, 3);
+      const result = { status: 'ok', outcome: 'cancelled', ...('delayMs' in item && { scheduledAtMs: 1 }) };
+      const entry = makeEntry([10_000, 10_020], { items }, { results: [result] });
+      const expected = performOnModel(world, entry);
+      expect(compareResponse(world.model, entry.response, expected)).toEqual([]);
+      expect(compareTimes(world.model, entry, expected)).toEqual([]);
+    },
+  );
+
   it.each([
     [10_010, 0],
     [9_600, 1],

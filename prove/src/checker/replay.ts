@@ -92,6 +92,8 @@ const instantOf = (
   result: ServiceResult | null,
   facts: TaskFacts,
 ): number | null => {
+  // A cancelled task keeps its time, whatever delay the item has asked for (D2).
+  if (result?.outcome === 'cancelled') return null;
   switch (item.verb) {
     case 'fail': {
       const task = taskOf(model, item.id);

@@ -210,6 +210,8 @@ const instantFrom = (model: Model, item: Item, result: ServiceResult | undefined
   if (item.verb === 'running' && task?.lease === null && result?.leaseExpiresAtMs !== undefined)
     return result.leaseExpiresAtMs - (holderOf(model, item.token)?.lease.timeoutMs ?? 0);
   if (result?.status !== 'ok' || result.scheduledAtMs === undefined || task === undefined) return null;
+  // A cancelled task keeps its time, whatever delay the item has asked for (D2).
+  if (result.outcome === 'cancelled') return null;
   // A reserved member fails its first attempt.
   const failed = { ...task, attempt: Math.max(1, task.attempt) };
   if (item.verb === 'fail') return result.scheduledAtMs - (item.retryAfterMs ?? retryDelayMs(model, failed));
