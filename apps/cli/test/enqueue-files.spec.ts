@@ -78,6 +78,18 @@ describe('spool enqueue', () => {
     ]);
   });
 
+  it('says that --skip does not move the header, and resumes rows below it', async () => {
+    const queue = await tasks.makeQueue();
+    const enqueue = ['enqueue', queue, '--rows', '--skip', '3'];
+    const advice = expect.stringMatching(/Line 1 is the header.*tail -n \+4.*--skip only resumes/);
+    expect(await cli.run(enqueue, 'Payees\nof May\nin EUR\nname,sum\nAnn,1\n')).toMatchObject({
+      code: 2,
+      stderr: expect.stringMatching(/line 4: The row has more cells.*tail -n \+4.*--skip only resumes/),
+    });
+    expect(await cli.run(enqueue, 'name\nAnn\nBob\nCid\n')).toMatchObject({ code: 0, stderr: advice });
+    expect(await drain(queue)).toMatchObject([{ payload: { name: 'Cid' } }]);
+  });
+
   it('lists the first ten invalid lines of a file, and sends its valid ones only with --keep-going', async () => {
     const queue = await tasks.makeQueue();
     const enqueue = ['enqueue', queue, '--file', await fileWith(`1\n${'{\n'.repeat(11)}2\n`)];

@@ -98,3 +98,6 @@ export async function* readRows(
 export const delimiters = [',', ';', '\t', '|'];
 
 export const isBlank = ({ cells }: CsvRow): boolean => cells.every((cell) => cell.trim() === '');
+
+/** Whether a trimmed cell is how a database writes a missing value. `Null` is a surname. */
+export const isSqlNull = (cell: string): boolean => cell === 'NULL' || cell === 'null' || cell === '\\N';

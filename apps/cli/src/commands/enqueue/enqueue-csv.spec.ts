@@ -73,6 +73,11 @@ describe('CSV as the input of whole tasks', () => {
         backoff: { initialMs: 60_000 },
       },
     ],
+    [
+      'payload,threadId,dedupKey,limitKey,tags\n1,NULL,\\N,null,NULL',
+      { payload: 1, threadId: null, dedupKey: null, limitKey: null, tags: null },
+    ],
+    ['payload,threadId,diedAt\n1,NULL,', { payload: 1, threadId: 'NULL' }],
     ['payload,scheduledAt,maxAttempts,diedAt\n1,2031-05-06T07:00:00Z,9,', { payload: 1 }],
     [`threadId,payload\na;'=1,"[""a;'=1""]"`, { threadId: 'a;=1', payload: ["a;'=1"] }],
   ])('reads %j', async (text, expected) => {

@@ -1,6 +1,6 @@
 import { exportColumns, memberPaths, newTask, unmarkText } from '@spool/contracts';
 import { everyNumber, jsonOf } from '../../exact-numbers.js';
-import { completeRowsOf, delimiters, type CsvRow } from '../../input/csv.js';
+import { completeRowsOf, delimiters, isSqlNull, type CsvRow } from '../../input/csv.js';
 import { parseJson } from '../../input/json.js';
 import { isOneTag } from '../../input/settings.js';
 import { InputError, splitLines, type InputItem } from './enqueue-input.js';
@@ -36,6 +36,8 @@ interface Columns {
   readonly places: ReadonlyMap<string, number>;
   /** Whether Spool has written the file, so that every payload was JSON. */
   readonly isOfSpool: boolean;
+  /** Whether the file is an export, in which `NULL` is a text. */
+  readonly isExport: boolean;
   readonly queue: number;
   readonly history: number;
 }
@@ -60,7 +62,13 @@ const columnsOf = ({ line, cells }: CsvRow, warn: Warn): Columns => {
     ? ` The column ${mark} marks the file as an export, and exported tasks do not keep their times and attempts.`
     : '';
   if (ignored.length > 0) warn(`These columns are ignored: ${ignored.join(', ')}.${reason}`);
-  return { places, isOfSpool, queue: keys.indexOf('queue'), history: keys.indexOf('history') };
+  return {
+    places,
+    isOfSpool,
+    isExport: mark !== undefined,
+    queue: keys.indexOf('queue'),
+    history: keys.indexOf('history'),
+  };
 };
 
 /** Broken JSON, and a number, a truth value or a null as a spreadsheet or another language writes it. */
@@ -100,6 +108,7 @@ const valueOf = (name: string, cell: string, columns: Columns): Cell => {
       ? { issue: 'The cell is empty: write null for a task without a payload.' }
       : { value: null };
   if (name === 'payload') return payloadOf(text, columns);
+  if (!columns.isExport && isSqlNull(text)) return { value: null };
   if (name === 'tags') return tagsOf(text);
   if (name === 'backoff') return parseJson(text);
   if (booleanColumns.has(name) && /^(?:true|false)$/i.test(text))

@@ -66,10 +66,18 @@ CSV with --rows:
   addresses, unless --thread-from names one of its columns. With that option,
   the header may also stand below a title that has fewer cells.
 
-  A last row of totals is an invalid line. Such a row has the sum of the numbers
-  above it. A row is always data if its first cell is filled, and is no label
-  such as Total. A first row of units, such as $ or kg above columns of numbers,
-  is invalid too. If such a row is a task, move it to another place.
+  To remove notes above the header, delete them, or pipe the file through
+  tail -n +4 for three lines. --skip does not move the header. A row has no
+  thread of its own if its cell of --thread-from is empty, NULL, null or \\N.
+
+Rows of CSV that are no data:
+  These rows are invalid lines. If one is a task, move it to another place.
+  - A first row of dashes, or of units such as $ or kg above numbers.
+  - A last line that counts the rows, such as (2 rows).
+  - A last row of totals. It has the sum of a column, within a cent for each
+    row, and its first cell is empty, or begins or ends with a label such as
+    Total. A sum of three or more rows and significant digits needs no label if
+    only this row leaves some column empty.
 
 CSV with --tasks:
   Each column is a field of the task, such as payload, threadId (or thread),
@@ -77,6 +85,7 @@ CSV with --tasks:
   them. A tags cell contains one tag or a JSON array of tags. A payload cell
   contains JSON or plain text. The command refuses a cell that is not valid JSON
   but looks like an object, a number or a boolean, such as {a:1}, 007 or TRUE.
+  In the other columns, NULL, null and \\N count as empty, except in an export.
 
 Numbers as thread ids and keys:
   Spool compares thread ids as text, so 1042, 1042.0 and 1,042 are three

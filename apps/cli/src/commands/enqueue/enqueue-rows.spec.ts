@@ -79,6 +79,33 @@ describe('The rows of CSV as payloads', () => {
     ['id,name,unit,sum\n1,Ann,EUR,10\n2,Bob,EUR,25\n,,EUR,35\n', '4: .*totals'],
     ['note,name,sum\n,Ann,10\n,Bob,25\n,Total général,35\n', '4: .*totals'],
     ['name,sum\nAnn,4\nBob,5\n,9\nname,sum\nCid,1\n', '4: .*totals'],
+    ...[
+      'Invoice total,,1319.40',
+      'Invoice total (EUR):,DE,1319.40',
+      'Rechnungssumme,DE,1319.40',
+      '** Total **,DE,1319.40',
+      'All,,1319.40',
+      '3 payees,,"$1,319.40"',
+      'Total,,1319.41',
+      'All,,1319.37',
+      'NULL,NULL,1319.40',
+    ].map((last) => [`name,land,sum\nAnn,DE,1000.10\nBob,FR,200\nCid,DE,119.30\n${last}\n\n`, '5: .*totals']),
+    ['name;land;sum\nAnn;DE;1.000,10 €\nBob;FR;200,00 €\nCid;DE;119,30 €\nAlle;;1.319,41 €', '5: .*totals'],
+    ['name\tshare\nAnn\t0.33\nBob\t0.33\nCid\t0.33\nTotal\t1.00', '5: .*totals'],
+    ['mail\na\nb\n(2 rows)\n\n', '4: .*number of rows'],
+    ['mail\na\n(1 row)\n', '3: .*number of rows'],
+    ['mail\n(0 rows)\n', '2: .*number of rows'],
+    ['mail\na\n(7 rows)\n', '3: .*number of rows'],
+    ['mail\na\nb\n(2 Zeilen)\n', '4: .*number of rows'],
+    ['mail\r\na\r\nb\r\n\r\n(2 rows affected)\r\n', '5: .*number of rows'],
+    ['mail\na\n(1 row(s) affected)\nmail\nb\n', '3: .*number of rows'],
+    ['id|name\n1|a\n2|b\n(2 rows)\n', '4: .*number of rows'],
+    ['id,name\n1,a\n2,b\n(2 rows),\n', '4: .*number of rows'],
+    ['id,name\n--,----\n1,a\n', '2: .*dashes'],
+    ['x;name\n-;----\n1;a\n', '2: .*dashes'],
+    [' mail \n------\n a\n', '2: .*dashes'],
+    [' id | name \n----+------\n  1 | a\n', '2: .*dashes'],
+    ['| id | name |\n|---|:--:|\n| 1 | a |\n', '2: .*dashes'],
     ['id,name,city,sum,note\n,,,$,\n1,Ann,Ulm,12.50,a\n', '2: .*units'],
     ['area,weight\nm2,[kg]\n1,2\n3,\n', '2: .*units'],
   ])('leave out the totals or the units of %j', async (text, issue) => {
@@ -93,6 +120,20 @@ describe('The rows of CSV as payloads', () => {
     'name,count,note\nAnn,0,a\nBob,0,b\nCid,0,\n',
     'name,count,note\nAnn,1,a\nBob,1,b\nCid,2,\n',
     'name,count,kind\nAnn,1,a\nBob,1,b\nSummer,2,total\n',
+    'name,land,sum\nAnn,DE,10.10\nBob,FR,20.20\nTotal Wine & More,,31.30\n',
+    'name,land,sum\nAnn,DE,10.10\nBob,FR,20.25\nCid,,30.35\n',
+    'name,land,sum\nAnn,DE,100.00\nBob,FR,200.00\nCid,DE,150.00\nDan,,450.00\n',
+    'name,land,sum\nAnn,,101\nBob,FR,202\nCid,DE,150\nDan,,453\n',
+    'name,land,sum\nAnn,DE,101\nBob,FR,202\nCid,DE,150\nDan,DE,453\n',
+    'name,land,sum\nAnn,DE,1.10\nBob,FR,2.20\nCid,DE,3.30\nDan,,6.64\n',
+    'name,land,sum\nAnn,DE,1.200\nBob,FR,2.300\nCid,DE,1.000\nDan,,4.520\n',
+    'name,rate\nAnn,0.01\nBob,0.02\nCid,0.01\nTotal Wine,0.02\n',
+    'name,count\nAnn,1\nBob,1\nOpossum,2\n',
+    'name,count\nAnn,1\nBob,1\nNULL,2\n',
+    'note\n(2 rows)\nb\n(2 rows)\nc\n',
+    'note\na\n(12 eggs)\n',
+    'note,name\na,b\n(1 row),c\n',
+    'note,name\n-,-\na,b\n----,----\n',
     'name,sum\nAnn,n/a\nBob,5\n',
     'name,sum\nAnn,\n',
     'code\nabc\n123\n',
@@ -100,6 +141,28 @@ describe('The rows of CSV as payloads', () => {
     const rows = (await read(text)).map((result) => Object.values(result.payload).join());
     expect(rows).toEqual(text.trim().split('\n').slice(1));
   });
+
+  it('leave out each line of a query that is no data', async () => {
+    const text = 'name,sum\n----,---\nAnn,10\nBob,25\nTotal,35\n\n(3 rows affected)\n';
+    expect(await read(text)).toEqual([
+      expect.stringMatching(/^2: .*dashes/),
+      { payload: { name: 'Ann', sum: '10' } },
+      { payload: { name: 'Bob', sum: '25' } },
+      expect.stringMatching(/^5: .*totals.* If it is a task, move it up/),
+      expect.stringMatching(/^7: .*number of rows/),
+    ]);
+  });
+
+  it.each(['NULL', 'null', '\\N', ' NULL '])(
+    'have no thread for %j, which stays in the payload',
+    async (a) => {
+      expect(await read(`a,b\n${a},1\nNull,2\n`, 'a')).toEqual([
+        expect.stringContaining('Line 2 has no a.'),
+        { payload: { a, b: '1' } },
+        { threadId: 'Null', payload: { a: 'Null', b: '2' } },
+      ]);
+    },
+  );
 
   it('skip no row of data above one that has the name of the column', async () => {
     await expect(read('7,ann\n8,customer\n9,cid\n', 'customer')).rejects.toThrow('The columns are: 7, ann.');

@@ -1,4 +1,4 @@
-import { delimiters, type CsvRow } from '../../input/csv.js';
+import { delimiters, isSqlNull, type CsvRow } from '../../input/csv.js';
 import { InputError, oneLineAdvice, type InputItem } from './enqueue-input.js';
 import { isNumber } from './enqueue-summary-rows.js';
 import {
@@ -7,6 +7,7 @@ import {
   invalidRow,
   isSearched,
   keyOf,
+  notesAdvice,
   readChosen,
   readTable,
 } from './enqueue-table.js';
@@ -77,11 +78,11 @@ const checkHeader = ({ line, cells }: CsvRow): void => {
   if (cells.every((cell) => isValue(cell.trim())))
     throw new InputError(
       line,
-      'The file seems to have no header, because this row has only numbers, dates, UUIDs, URLs or e-mail addresses. Add a first row with the names of the columns.',
+      `The file seems to have no header, because this row has only numbers, dates, UUIDs, URLs or e-mail addresses. Add a first row with the names of the columns. ${notesAdvice}`,
     );
 };
 
-const readerOf = (header: CsvRow, threadColumn: string | undefined, remarks: Remarks) => {
+const readerOf = (header: CsvRow, threadColumn: string | undefined, remarks: Remarks, skips: boolean) => {
   if (header.cells[0]?.startsWith('```') === true)
     throw new InputError(header.line, 'This is a Markdown code fence: remove it.');
   if (!hasColumn(header, threadColumn)) checkHeader(header);
@@ -93,9 +94,9 @@ const readerOf = (header: CsvRow, threadColumn: string | undefined, remarks: Rem
   if (threadColumn !== undefined && thread === -1)
     throw new InputError(
       header.line,
-      `The first row must be a header with the column ${threadColumn} of --thread-from. The columns are: ${named.join(', ')}.`,
+      `The first row must be a header with the column ${threadColumn} of --thread-from. The columns are: ${named.join(', ')}. ${notesAdvice}`,
     );
-  remarks.note(`Line ${header.line} is the header: ${named.join(', ')}.`);
+  remarks.note(`Line ${header.line} is the header: ${named.join(', ')}.${skips ? ` ${notesAdvice}` : ''}`);
   const width = names.findLastIndex((name) => name !== '') + 1;
   let hasWarned = false;
   return (row: CsvRow): InputItem => {
@@ -104,11 +105,12 @@ const readerOf = (header: CsvRow, threadColumn: string | undefined, remarks: Rem
     if (unnamed !== -1)
       return invalidRow(
         row,
-        `Column ${unnamed + 1} has no name in line ${header.line}: give it a name, or remove a title above the header.`,
+        `Column ${unnamed + 1} has no name in line ${header.line}: give it a name. ${notesAdvice}`,
       );
     if (cells.length < width)
       return invalidRow(row, `The row has fewer cells than the header, which has ${width}.`);
-    const threadId = (cells[thread] ?? '').trim();
+    const threadCell = (cells[thread] ?? '').trim();
+    const threadId = isSqlNull(threadCell) ? '' : threadCell;
     const issue = findRoundingIssue(threadId);
     if (issue !== null) return invalidRow(row, issue);
     if (thread !== -1 && threadId === '' && !hasWarned) {
@@ -149,6 +151,7 @@ export const readRowsAsPayloads = (
   source: AsyncIterable<Uint8Array>,
   threadColumn: string | undefined,
   remarks: Remarks,
+  skips = false,
 ): AsyncGenerator<InputItem> =>
   readChosen(source, (start, isWhole) => {
     if (/^\s*(?:\{|\[\s*[[{"])/.test(start))
@@ -166,6 +169,6 @@ export const readRowsAsPayloads = (
         isSpaced: hasSpaces(header?.cells),
         headerLine: first,
         isHeader: () => true,
-        readerOf: (row) => readerOf(row, threadColumn, remarks),
+        readerOf: (row) => readerOf(row, threadColumn, remarks, skips),
       });
   });

@@ -1,4 +1,5 @@
-/** Finds the rows of a spreadsheet that are no data: units below the header, and totals at the end. */
+/** Finds the rows of a table that are no data: dashes and units below the header, and totals and a count at the end. */
+import { isSqlNull } from '../../input/csv.js';
 import type { InputItem } from './enqueue-input.js';
 
 /** The cells of a row below the header, and the item that was read from them. */
@@ -21,36 +22,60 @@ const valuesOf = (cell: string): readonly [number, number] | null => {
   return [sign * Number(withPoint), sign * Number(withComma)];
 };
 
-/** The first word with which spreadsheets label their totals, in the most common languages. */
-const totalLabel =
-  /^(?:(?:grand |sub-?)?total[est]?|totaal|eindtotaal|sum(?:m?[ae])?|som(?:m?[ae])?|gesamt\p{L}*|ergebnis|razem|celkem|yhteensä|toplam|итого?|всего|[合总總総][计計]|합계)(?!\p{L})/iu;
+/** The words with which spreadsheets label their totals, in the most common languages. */
+const totalWord = String.raw`(?:(?:grand |sub-?)?total[est]?|totaal|eindtotaal|sum(?:m?[ae])?|\p{L}+summe|som(?:m?[ae])?|gesamt\p{L}*|ergebnis|razem|celkem|yhteensä|toplam|итого?|всего|[合总總総][计計]|합계)`;
+/** Such as `Total due`, `** Total **` or `Invoice total (EUR):`. */
+const totalLabel = new RegExp(
+  String.raw`^[^\p{L}\d]*${totalWord}(?!\p{L})|(?<!\p{L})${totalWord}(?: ?\([^()]*\))?[^\p{L}\d]*$`,
+  'iu',
+);
+/** What psql and sqlcmd print below a result, such as `(2 rows)`, `(1 row affected)` or `(2 Zeilen)`. */
+const rowCount = /^\((?<count>\d+) ?(?<noun>\p{L}[\p{L}() ]*)\)$/u;
+/** What sqlcmd, psql and Markdown have below a header. */
+const dashes = /^:?-[-+: ]*$/;
+const cent = 0.01;
+/** Among tiny amounts or very many rows, a cent for each row would make any number a sum. */
+const maxRoundingShare = 0.05;
+/** In the forms of `valuesOf`. Such a mark may separate thousands, and a cent would then be ten whole units. */
+const thousandsMarks = [/\.\d{3}(?!\d)/, /,\d{3}(?!\d)/];
 /** Such as `$`, `kg`, `[km/h]` or `m2`. */
 const unit = /^\D{1,12}(?:[23][)\]]?)?$/;
 /** How many rows below a row of units must show that its columns have numbers. */
 const rowsBelowUnits = 10;
 
+const isMissing = (cell: string): boolean => cell === '' || isSqlNull(cell);
+
+/** Zeros at the end do not count, because round amounts often add up by chance. */
+const significantDigits = (cell: string): number =>
+  cell.replaceAll(/\D/g, '').replace(/^0+/, '').replace(/0+$/, '').length;
+
 /** What a column has in the rows so far. */
 class Column {
   filled = 0;
-  #numbers = 0;
+  isComplete = true;
+  numbers = 0;
   #sums: readonly [number, number] = [0, 0];
 
   add(cell: string): void {
+    if (isMissing(cell)) this.isComplete = false;
     if (cell === '') return;
     this.filled += 1;
     const values = valuesOf(cell);
     if (values === null) return;
-    this.#numbers += 1;
+    this.numbers += 1;
     this.#sums = [this.#sums[0] + values[0], this.#sums[1] + values[1]];
   }
 
-  hasSum(cell: string): boolean {
+  /** Each row may differ by `rounding`, because a spreadsheet adds its numbers before it rounds them. */
+  hasSum(cell: string, rounding: number): boolean {
     // The third of the row numbers 1, 2, 3 is the sum of the others by chance.
-    if (this.#numbers < 2 || (this.#numbers === 2 && cell === '3')) return false;
+    if (this.numbers < 2 || (this.numbers === 2 && cell === '3')) return false;
     const values = valuesOf(cell) ?? [0, 0];
     return this.#sums.some((sum, form) => {
       const value = values[form] ?? 0;
-      return value !== 0 && Math.abs(sum - value) <= Math.abs(value) * 1e-11;
+      const size = Math.abs(value);
+      const slack = thousandsMarks[form]?.test(cell) === true ? 0 : rounding * this.numbers;
+      return value !== 0 && Math.abs(sum - value) <= Math.min(slack, size * maxRoundingShare) + size * 1e-11;
     });
   }
 }
@@ -68,6 +93,10 @@ export class SummaryRows {
   #start: DataRow[] = [];
   /** The latest row, if it may have totals. */
   #totals: DataRow | null = null;
+  /** The latest row, if it may have the number of rows. */
+  #footer: DataRow | null = null;
+  /** The rows that were given, without the dashes. */
+  #taken = 0;
 
   constructor(private readonly names: readonly string[]) {
     this.#columns = names.map(() => new Column());
@@ -75,26 +104,63 @@ export class SummaryRows {
 
   *take({ cells: given, item }: DataRow): Generator<InputItem, void> {
     const row = { cells: this.names.map((_, place) => given[place]?.trim() ?? ''), item };
-    if (this.#count > 0) return yield* this.#takeData(row);
-    this.#start.push(row);
-    if (!this.#mayStartWithUnits() || this.#start.length > rowsBelowUnits) yield* this.#releaseStart();
+    if (this.#taken === 0 && this.#hasOnlyDashes(row))
+      return yield refused(
+        row,
+        'It looks like the row of dashes below a header. Remove it. If it is a task, move it down.',
+      );
+    yield* this.#releaseFooter();
+    if (this.#mayCountRows(row)) this.#footer = row;
+    else yield* this.#takeRow(row);
+    this.#taken += 1;
   }
 
   /** The table has ended, or the header of another file follows. */
   *end(): Generator<InputItem, void> {
     yield* this.#releaseStart();
-    if (this.#totals === null) return;
-    const name = this.names[this.#summedPlace(this.#totals)] ?? '';
-    yield refused(
-      this.#totals,
-      `It looks like a row of totals, because it has the sum of the column ${name.trim()}. Remove it. If it is a task, move it up.`,
-    );
+    if (this.#totals !== null) {
+      const name = this.names[this.#summedPlace(this.#totals)] ?? '';
+      yield refused(
+        this.#totals,
+        `It looks like a row of totals, because it has the sum of the column ${name.trim()}. Remove it. If it is a task, move it up.`,
+      );
+    }
+    if (this.#footer !== null)
+      yield refused(
+        this.#footer,
+        'It looks like the number of rows that psql or sqlcmd prints. Remove it. If it is a task, move it up.',
+      );
   }
 
   /** The rest of the table cannot be read, so the latest row is not its last. */
   *abandon(): Generator<InputItem, void> {
+    yield* this.#releaseFooter();
     yield* this.#releaseStart();
     if (this.#totals !== null) yield this.#totals.item;
+  }
+
+  /** A single dash under a longer name stands for a missing value. */
+  #hasOnlyDashes({ cells }: DataRow): boolean {
+    const isRule = (cell: string, place: number): boolean =>
+      dashes.test(cell) && cell.length >= Math.min(3, this.names[place]?.trim().length ?? 0);
+    return cells.some(isRule) && cells.every((cell, place) => cell === '' || isRule(cell, place));
+  }
+
+  /** In another language, only the right number tells the line from a text such as `(12 eggs)`. */
+  #mayCountRows({ cells: [first = '', ...others] }: DataRow): boolean {
+    const { count, noun = '' } = rowCount.exec(first)?.groups ?? {};
+    return (/^rows?\b/.test(noun) || Number(count) === this.#taken) && others.every((cell) => cell === '');
+  }
+
+  *#releaseFooter(): Generator<InputItem, void> {
+    if (this.#footer !== null) yield* this.#takeRow(this.#footer);
+    this.#footer = null;
+  }
+
+  *#takeRow(row: DataRow): Generator<InputItem, void> {
+    if (this.#count > 0) return yield* this.#takeData(row);
+    this.#start.push(row);
+    if (!this.#mayStartWithUnits() || this.#start.length > rowsBelowUnits) yield* this.#releaseStart();
   }
 
   #mayStartWithUnits(): boolean {
@@ -125,7 +191,7 @@ export class SummaryRows {
 
   *#takeData(row: DataRow): Generator<InputItem, void> {
     if (this.#totals !== null) yield this.#accept(this.#totals);
-    this.#totals = this.#mayHaveTotals(row) ? row : null;
+    this.#totals = this.#summedPlace(row) === -1 ? null : row;
     if (this.#totals === null) yield this.#accept(row);
   }
 
@@ -135,16 +201,20 @@ export class SummaryRows {
     return item;
   }
 
-  /** Small numbers often add up by chance, so a row is data if its first cell is filled, and is no label of totals. */
-  #mayHaveTotals(row: DataRow): boolean {
+  /** The column whose sum makes a row one of totals, or -1. Numbers add up by chance, so a sum alone is not enough. */
+  #summedPlace({ cells }: DataRow): number {
     // A column that only a few rows fill says nothing by being empty.
     const first =
-      row.cells.find((cell, place) => cell !== '' || (this.#columns[place]?.filled ?? 0) * 2 > this.#count) ??
-      '';
-    return (first === '' || totalLabel.test(first)) && this.#summedPlace(row) !== -1;
-  }
-
-  #summedPlace({ cells }: DataRow): number {
-    return this.#columns.findIndex((column, place) => column.hasSum(cells[place] ?? ''));
+      cells.find((cell, place) => cell !== '' || (this.#columns[place]?.filled ?? 0) * 2 > this.#count) ?? '';
+    const hasOnlyGap = this.#columns.some(
+      ({ isComplete }, place) => isComplete && isMissing(cells[place] ?? ''),
+    );
+    const isLabelled = totalLabel.test(first);
+    return this.#columns.findIndex((column, place) => {
+      const cell = cells[place] ?? '';
+      if (isLabelled || (hasOnlyGap && column.numbers >= 3 && significantDigits(cell) >= 3))
+        return column.hasSum(cell, cent);
+      return first === '' && column.hasSum(cell, 0);
+    });
   }
 }

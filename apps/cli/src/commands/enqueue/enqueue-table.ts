@@ -65,13 +65,16 @@ export interface Table extends CsvFormat {
 
 export const invalidRow = ({ line }: CsvRow, issue: string): InputItem => ({ number: line, text: '', issue });
 
+export const notesAdvice =
+  'If notes stand above the header, remove them, as tail -n +4 does for three lines: --skip only resumes an import.';
+
 const textOf = ({ cells }: CsvRow): string => keyOf(cells.join('').replaceAll('"', ''));
 
 const findWideRow = (row: CsvRow, { line, cells: { length: width } }: CsvRow): InputItem | null =>
   row.cells.slice(width).some((cell) => cell.trim() !== '')
     ? invalidRow(
         row,
-        `The row has more cells than the header in line ${line}, which has ${width}: quote any cell that contains a delimiter, or remove a title above the header.`,
+        `The row has more cells than the header in line ${line}, which has ${width}: quote any cell that contains a delimiter. ${notesAdvice}`,
       )
     : null;
 

@@ -98,7 +98,7 @@ const checkOptions = (payloads: readonly string[], options: EnqueueOptions): voi
 
 const itemsOf = ({ bytes }: Source, options: EnqueueOptions, remarks: Remarks): Input['items'] => {
   if (options.array === true) return readElements(bytes);
-  if (options.rows === true) return readRowsAsPayloads(bytes, options.threadFrom, remarks);
+  if (options.rows === true) return readRowsAsPayloads(bytes, options.threadFrom, remarks, options.skip > 0);
   return options.tasks === true ? readTasks(bytes, (message) => remarks.warn(message)) : readLines(bytes);
 };
 
@@ -259,7 +259,12 @@ export const addEnqueue = (program: Command): void => {
     .option('--wait-for-dead', 'with --join: each task must complete (the default)')
     .option('--no-wait-for-dead', 'with --join: a dead or cancelled task counts as ended')
     .option('--batch <number>', 'the max number of tasks per request', wholeNumberArgument, limits.batchItems)
-    .option('--skip <number>', 'skip this many lines at the start of the input', wholeNumberArgument, 0)
+    .option(
+      '--skip <number>',
+      'resume an import after this line; a header stays the header',
+      wholeNumberArgument,
+      0,
+    )
     .option('--keep-going', 'report invalid lines and enqueue the others')
     .option('--dry-run', 'validate everything and send nothing')
     .addHelpText('after', enqueueHelp)
