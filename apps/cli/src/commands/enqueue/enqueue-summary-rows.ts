@@ -104,11 +104,13 @@ export class SummaryRows {
 
   *take({ cells: given, item }: DataRow): Generator<InputItem, void> {
     const row = { cells: this.names.map((_, place) => given[place]?.trim() ?? ''), item };
-    if (this.#taken === 0 && this.#hasOnlyDashes(row))
-      return yield refused(
+    if (this.#taken === 0 && this.#hasOnlyDashes(row)) {
+      yield refused(
         row,
         'It looks like the row of dashes below a header. Remove it. If it is a task, move it down.',
       );
+      return;
+    }
     yield* this.#releaseFooter();
     if (this.#mayCountRows(row)) this.#footer = row;
     else yield* this.#takeRow(row);

@@ -259,12 +259,7 @@ export const addEnqueue = (program: Command): void => {
     .option('--wait-for-dead', 'with --join: each task must complete (the default)')
     .option('--no-wait-for-dead', 'with --join: a dead or cancelled task counts as ended')
     .option('--batch <number>', 'the max number of tasks per request', wholeNumberArgument, limits.batchItems)
-    .option(
-      '--skip <number>',
-      'resume an import after this line; a header stays the header',
-      wholeNumberArgument,
-      0,
-    )
+    .option('--skip <number>', 'resume an import after this line', wholeNumberArgument, 0)
     .option('--keep-going', 'report invalid lines and enqueue the others')
     .option('--dry-run', 'validate everything and send nothing')
     .addHelpText('after', enqueueHelp)
