@@ -96,6 +96,41 @@ describe('The command line: threads', () => {
     expect((await operator.run(['threads', 'release', 'order-7'])).stdout).toBe('order-7 is released.\n');
   });
 
+  it('says what follows a running task, and names the error and the pause that block a thread', async () => {
+    const client = makeClient();
+    await client.queues.put('steps', { retryOrder: 'block' });
+    const id = await enqueue(client, 'steps', { threadId: 'order-10', payload: 1 });
+    const { leaseToken } = await takeOne(client, 'steps');
+    expect(await printed('thread show order-10')).toContain(
+      `When task ${id} finishes, the thread ends, because it has no other task. If it fails, its attempt 2`,
+    );
+    await client.tasks.fail(id, { leaseToken, error: wrappedError, retryAfterMs: 3_600_000 });
+    expect(await printed('thread show order-10')).toMatch(
+      new RegExp(`error +HttpError.*\\nnext +No task is running: .*task ${id} waits for its attempt 2`),
+    );
+    await client.queues.put('resting', {});
+    await enqueue(client, 'resting', { threadId: 'order-11', limitKey: 'acme', payload: 1 });
+    await run('queues pause resting');
+    expect(await printed('thread show order-11')).toContain('queue resting is paused');
+  });
+
+  it.each(['show', 'members'])(
+    'says in %s that a death holds a thread without live tasks',
+    async (command) => {
+      const client = makeClient();
+      await client.queues.put('strict', { maxAttempts: 1, retryOrder: 'block', onDeath: 'hold' });
+      const id = await enqueue(client, 'strict', { threadId: command, payload: 1 });
+      const { leaseToken } = await takeOne(client, 'strict');
+      await client.tasks.fail(id, { leaseToken, error: wrappedError });
+      const { code, stdout } = await run(`threads ${command} ${command}`);
+      expect([code, ...stdout.split('\n', 2)]).toEqual([
+        1,
+        `Thread ${command} is held until somebody restarts, skips or drops task ${id}.`,
+        expect.stringMatching(/^Its error: HttpError/),
+      ]);
+    },
+  );
+
   it('says which ready tasks come before the head', async () => {
     const client = makeClient();
     await client.queues.put('shared', {});
@@ -117,7 +152,9 @@ describe('The command line: threads', () => {
     const item = { threadId: 'order-4', payload: 1 };
     const [head, behind] = [await enqueue(client, 'narrow', item), await enqueue(client, 'narrow', item)];
 
-    expect(await printed('thread show order-4')).toMatch(/the head runs +when a slot is free/);
+    expect(await printed('thread show order-4')).toMatch(
+      /limit of 1 in progress.* may run when a slot is free/,
+    );
     expect(await printed(`tasks explain ${behind}`)).toContain(
       `after task ${head}, which runs when a slot is free`,
     );

@@ -38,7 +38,7 @@ const run = (script: string, options?: Parameters<typeof terminal.run>[1]): Prom
 const withoutIdsAndTimes = (output: string): string =>
   output
     .replaceAll(/\d{4}-\d\d-\d\d \d\d:\d\d:\d\d/g, 'TIME')
-    .replaceAll(/(?<=task |orders: (?:\d+, )?|"ids":\[")\d+/g, 'ID');
+    .replaceAll(/(?<=[Tt]ask |orders: (?:\d+, )?|"ids":\[")\d+/g, 'ID');
 
 /** Repeats a step until a script has ended, and returns the script's output. */
 const repeatUntil = async (running: Promise<string>, step: () => Promise<unknown>): Promise<string> => {
@@ -54,7 +54,7 @@ describe('The examples of the page on the command line', () => {
     for (const queue of ['mail', 'invoices', 'shipping']) await tasks.putQueue(queue);
   });
 
-  const [first, thread] = [block('queues create orders'), block('the head runs')];
+  const [first, thread] = [block('queues create orders'), block('No task is running')];
   const [many, manyOutput] = [block('--dedup-prefix import-7-'), block('Good: 2 tasks')];
   const next = block('spool next');
   const wait = block('spool tasks wait');

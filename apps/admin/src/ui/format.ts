@@ -1,3 +1,7 @@
+import { formatDuration } from '@spool/contracts';
+
+export { formatDuration, formatRelativeTime, formatTime, formatTimeOfDay } from '@spool/contracts';
+
 const secondMs = 1_000;
 
 /** A minute in milliseconds. */
@@ -20,21 +24,6 @@ export const durationChoices = [
 /** A time as the API writes it: ISO 8601 in UTC with milliseconds. */
 export const isoTime = (atMs: number): string => new Date(atMs).toISOString();
 
-const andRest = (count: number, unit: string): string => (count === 0 ? '' : ` ${count} ${unit}`);
-
-/** Formats a duration in its two largest units, such as `3 min 20 s`. A second one of 0 is left out. */
-export const formatDuration = (durationMs: number): string => {
-  const ms = Math.abs(durationMs);
-  const seconds = Math.floor(ms / secondMs);
-  const minutes = Math.floor(ms / minuteMs);
-  const hours = Math.floor(ms / hourMs);
-  if (ms < minuteMs) return `${seconds} s`;
-  if (ms < 10 * minuteMs) return `${minutes} min${andRest(seconds % 60, 's')}`;
-  if (ms < hourMs) return `${minutes} min`;
-  if (ms < dayMs) return `${hours} h${andRest(minutes % 60, 'min')}`;
-  return `${Math.floor(ms / dayMs)} d${andRest(hours % 24, 'h')}`;
-};
-
 /** Formats a duration in its largest unit, such as `3 min`. */
 export const formatRoughDuration = (durationMs: number): string =>
   formatDuration(durationMs).split(' ').slice(0, 2).join(' ');
@@ -44,34 +33,6 @@ export const formatPreciseDuration = (ms: number): string => {
   if (ms < secondMs) return `${ms} ms`;
   return ms < 10 * secondMs ? `${(ms / secondMs).toFixed(1)} s` : formatDuration(ms);
 };
-
-/** Formats a time relative to now: `5 s ago`, `in 3 min 20 s`, `now`. */
-export const formatRelativeTime = (at: string, nowMs: number, format = formatDuration): string => {
-  const differenceMs = Date.parse(at) - nowMs;
-  if (Math.abs(differenceMs) < secondMs) return 'now';
-  return differenceMs < 0 ? `${format(differenceMs)} ago` : `in ${format(differenceMs)}`;
-};
-
-const formatters = new Map<string, Intl.DateTimeFormat>();
-
-/** The Swedish locale writes dates and times as ISO 8601 does. */
-const formatterOf = (timeZone: string): Intl.DateTimeFormat => {
-  const known = formatters.get(timeZone);
-  if (known !== undefined) return known;
-  const date = { year: 'numeric', month: '2-digit', day: '2-digit' } as const;
-  const time = { hour: '2-digit', minute: '2-digit', second: '2-digit', fractionalSecondDigits: 3 } as const;
-  const created = new Intl.DateTimeFormat('sv-SE', { timeZone, ...date, ...time });
-  formatters.set(timeZone, created);
-  return created;
-};
-
-/** Formats a time with its zone: `2026-11-30 01:02:03.004 UTC`. */
-export const formatTime = (at: string, zoneName: string): string =>
-  `${formatterOf(zoneName).format(new Date(at)).replace(',', '.')} ${zoneName}`;
-
-/** Formats the time of day: `01:02:03.004`. */
-export const formatTimeOfDay = (at: string, zoneName: string): string =>
-  formatTime(at, zoneName).slice(11, 23);
 
 const unitMs = { ms: 1, s: secondMs, min: minuteMs, h: hourMs, d: dayMs } as const;
 

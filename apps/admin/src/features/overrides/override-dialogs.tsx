@@ -1,6 +1,7 @@
 /** The dialogs that pause a limit key, or give it its own limits. */
 import { Checkbox, NativeSelect, SimpleGrid, Stack, TextInput } from '@mantine/core';
 import {
+  describeKeyPause,
   type KeyOverride,
   keyLimitsRequest,
   limitKey as limitKeySchema,
@@ -24,7 +25,7 @@ import { limit, limitValuesOf } from '../queues/limit-values.js';
 import { QueuesPicker } from '../queues/queue-picker.js';
 import { AuthoredText } from '../reads/authored-text.js';
 import { describeError } from '../reads/query-result.js';
-import { describeKeyLimit, describeKeyPause, differsFromPerKey } from './override-text.js';
+import { describeKeyLimit, differsFromPerKey } from './override-text.js';
 
 const endless = { value: 'endless', label: 'until somebody ends it' };
 const durations = [{ value: String(15 * minuteMs), label: '15 minutes' }, ...durationChoices];

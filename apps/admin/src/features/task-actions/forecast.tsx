@@ -1,5 +1,7 @@
 import type { BodyOf } from '@spool/client';
 import {
+  describeAuthor,
+  describeKeyPause,
   describeSideEffects,
   formatCount,
   type LaterTask,
@@ -15,7 +17,6 @@ import { IsolatedText, UntrustedText } from '../../ui/text/text.js';
 import { RelativeTime } from '../../ui/time/time.js';
 import { LimitKeyLink, TaskLink, ThreadLink } from '../addresses/links.js';
 import { SideEffectsWarning } from '../operations/side-effects.js';
-import { describeAuthor, describeKeyPause } from '../overrides/override-text.js';
 import { AuthoredText } from '../reads/authored-text.js';
 import { PartResult } from '../reads/query-result.js';
 

@@ -1,5 +1,10 @@
 import {
-  describeTasksAhead,
+  describeFreeSlot,
+  describeLimit,
+  describePause,
+  describeStart,
+  isEndOfKeyPause,
+  timeLabel,
   withoutPackage,
   type Cause,
   type Explanation,
@@ -7,8 +12,7 @@ import {
   type TaskState,
   type TaskSummary,
 } from '@spool/contracts';
-import { formatRelativeTime } from '../../ui/format.js';
-import { describeAuthor, describeKeyPause, unrecordedRuns } from '../overrides/override-text.js';
+import { unrecordedRuns } from '../overrides/override-text.js';
 
 /** The badge and the error of a dead task say it all. */
 const stateSentences: Record<Exclude<TaskState, 'ENQUEUED'>, string> = {
@@ -22,9 +26,6 @@ const stateSentences: Record<Exclude<TaskState, 'ENQUEUED'>, string> = {
 
 const taskLabel = (id: string | undefined): string => (id === undefined ? 'another task' : `task ${id}`);
 
-const timeLabel = (at: string | undefined, nowMs: number): string =>
-  at === undefined ? '' : ` ${formatRelativeTime(at, nowMs)}`;
-
 /** The task that the sentences are about, and the current time. */
 interface ExplanationContext {
   readonly taskId: string | null;
@@ -33,29 +34,6 @@ interface ExplanationContext {
 
 const possessive = (taskId: string | undefined, context: ExplanationContext): string =>
   taskId === undefined || taskId === context.taskId ? 'its' : `task ${taskId}’s`;
-
-/** Describes the limit that holds a task back, and who has its slots. */
-export const describeLimit = (
-  { code, queue, limitKey, limit, holders = [], since, until, suspect, override }: Cause,
-  nowMs: number,
-): string => {
-  const limited = limitKey === undefined ? `queue ${queue ?? ''}` : `key ${limitKey}`;
-  const author = override === undefined ? '' : `, set ${describeAuthor(override)},`;
-  if (code === 'rate_limit')
-    return `the rate limit of ${limited}${author} allows the next task${timeLabel(until, nowMs)}`;
-  if (code === 'breaker_open')
-    return `the breaker of ${limited} opened${timeLabel(since, nowMs)} (next probe due${timeLabel(until, nowMs)})`;
-  if (code === 'breaker_ramp')
-    return `the breaker of ${limited} is ramping up and allows ${limit ?? ''} in progress`;
-  const named = holders.map(({ taskId, workerId }) => `${taskId} on ${workerId}`).join(', ');
-  if (suspect === true)
-    return `this task is a suspect after repeated crashes, and waits for other suspects to end${named === '' ? '' : ` (${named})`}`;
-  return `${limited} is at its limit of ${limit ?? ''} in progress${author.slice(0, -1)}${named === '' ? '' : ` (${named})`}`;
-};
-
-/** Describes the pause of a queue, or of one of its keys. */
-export const describePause = ({ queue = '', limitKey, override }: Cause): string =>
-  override === undefined ? `queue ${queue} is paused` : `key ${describeKeyPause(limitKey, queue, override)}`;
 
 /** The reason of a death's hold has the reported type, but an error goes by its root cause. */
 const describeHold = ({ reason = '', taskId, rootCause }: Cause): string =>
@@ -103,25 +81,6 @@ const describeCause = (cause: Cause, context: ExplanationContext): string => {
 
 const subjectOf = (taskId: string | undefined, context: ExplanationContext): string =>
   taskId === undefined || taskId === context.taskId ? 'It' : `Task ${taskId}`;
-
-/** Whether the next step is only the end of a key's pause. The task need not run then: the key may be paused again. */
-export const isEndOfKeyPause = ({ at }: NextStep, causes: readonly Cause[]): boolean =>
-  at !== undefined && causes.some(({ code, override }) => code === 'queue_paused' && override?.until === at);
-
-/** Describes when a ready task runs. Spool does not say what is ahead of a task that the caller may not read. */
-export const describeStart = (
-  { ahead, taskId }: NextStep,
-  queue: string,
-  causes: readonly Cause[],
-): string => {
-  if (causes.some(({ code }) => code === 'no_worker_for_type')) return 'when a worker asks for its type';
-  if (ahead !== undefined) return describeTasksAhead(ahead);
-  return taskId === undefined ? 'when a worker gets to it' : `as soon as a worker dequeues from ${queue}`;
-};
-
-/** Describes when a task runs that waits for a slot. */
-export const describeFreeSlot = ({ ahead }: NextStep): string =>
-  `when a slot is free${ahead === undefined ? '' : `, ${describeTasksAhead(ahead)}`}`;
 
 /** Describes what runs next, and when; empty when that is not known. */
 export const describeNextStep = (

@@ -1,9 +1,12 @@
-import type {
-  Cause as LimitCause,
-  OverrideTerms,
-  StuckReason,
-  TaskSummary,
-  ThreadStrip,
+import {
+  describeAuthor,
+  describeKeyPause,
+  describeLimit,
+  type Cause as LimitCause,
+  type OverrideTerms,
+  type StuckReason,
+  type TaskSummary,
+  type ThreadStrip,
 } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
@@ -14,12 +17,10 @@ import { useNow } from '../../ui/time/time.js';
 import { visibleTask } from '../addresses/links.js';
 import { QueueName } from '../addresses/queue-name.js';
 import { ErrorCause } from '../errors/error-cause.js';
-import { describeAuthor, describeKeyPause } from '../overrides/override-text.js';
 import { AuthoredText } from '../reads/authored-text.js';
 import { EndHoldAction, SkipGoneAction } from '../task-actions/death-hold.js';
 import { RetryNowAction } from '../task-actions/retry-now.js';
 import { TakeBackAction } from '../task-actions/take-back.js';
-import { describeLimit } from '../tasks/explanation.js';
 
 interface StripProps {
   readonly strip: ThreadStrip;

@@ -1,9 +1,15 @@
 /** A restarted task waits while its key is paused, and a canary then keeps the whole restart waiting. */
 import { Box } from '@mantine/core';
-import { counted, formatCount, limits, type OperationDetail, type OperationPreview } from '@spool/contracts';
+import {
+  describeKeyPause,
+  counted,
+  formatCount,
+  limits,
+  type OperationDetail,
+  type OperationPreview,
+} from '@spool/contracts';
 import { maxReadOverrides, useAllOverrides } from '../../api/overrides.js';
 import { PauseKeyAction } from '../../features/overrides/override-actions.js';
-import { describeKeyPause } from '../../features/overrides/override-text.js';
 import { AuthoredText } from '../../features/reads/authored-text.js';
 import { IsolatedText } from '../../ui/text/text.js';
 

@@ -1,11 +1,17 @@
 import type { ThreadView } from '@spool/client';
 import {
+  describeNextOfThread,
+  describeWaitingHead,
+  hiddenFrontText,
   limits,
+  waitingHeadOf,
   type OneStrip,
   type StripGap,
   type StripTask,
   type TaskSummary,
   type ThreadMember,
+  type TimeContext,
+  type VisibleHead,
 } from '@spool/contracts';
 import type { LiveList } from '../../api/live/live-list.js';
 import { useExplanation, useTask } from '../../api/tasks.js';
@@ -24,16 +30,7 @@ import { tasksOf } from '../../features/threads/chips.js';
 import { EntryList } from '../../features/threads/history-list.js';
 import { frontOf, StuckHeadline } from '../../features/threads/strip-status.js';
 import { Strip } from '../../features/threads/strip.js';
-import {
-  agedForecast,
-  describeCompletion,
-  describeFailure,
-  describeHeadStep,
-  describeIdle,
-  describeOrder,
-  type TimeContext,
-  type VisibleHead,
-} from '../../features/threads/thread-text.js';
+import { describeOrder } from '../../features/threads/thread-text.js';
 import { formatDuration } from '../../ui/format.js';
 import { PageActions } from '../../ui/page/page.js';
 import { IsolatedText, UntrustedText } from '../../ui/text/text.js';
@@ -73,9 +70,7 @@ const IdleReason = ({ head, context }: { readonly head: TaskSummary; readonly co
       {data === undefined ? (
         'No task is running.'
       ) : (
-        <AuthoredText
-          text={`${describeIdle(data.causes, head, context.nowMs)} ${describeHeadStep(data.next, head, context, data.causes)}`}
-        />
+        <AuthoredText text={describeWaitingHead(head, data, context)} />
       )}
       {data === undefined && error !== null && ` The reason is unknown: ${describeError(error)}`}
     </p>
@@ -150,23 +145,6 @@ const HeadReason = ({ head, members }: HeadReasonProps) => {
   );
 };
 
-const nextSentences = (thread: ThreadView, ageMs: number, context: TimeContext): string[] => {
-  const { inProgress, ifItFails } = thread;
-  const head = thread.head && (visibleTask(thread.head) ?? 'hidden');
-  if (thread.hold !== null)
-    return [
-      head === null || head === 'hidden'
-        ? 'No task starts until the hold ends.'
-        : `Task ${head.id} waits until the hold ends.`,
-    ];
-  if (inProgress === null) return [];
-  const running = visibleTask(inProgress);
-  const completion = describeCompletion(running?.id ?? null, head, context);
-  return running === null || ifItFails === undefined
-    ? [completion]
-    : [completion, describeFailure(agedForecast(ifItFails, ageMs), running, head, context)];
-};
-
 /** What is known of a thread while it has a waiting or running task. */
 export interface LiveThread {
   readonly view: ThreadView;
@@ -188,12 +166,11 @@ const WhyHead = ({ live: { view, members } }: { readonly live: LiveThread }) => 
 const NextSteps = ({ live }: { readonly live: LiveThread }) => {
   const context = { nowMs: useNow(), zone: zoneName(useZone()) };
   const ageMs = useAgeMs(live.readAtMs);
-  const { inProgress, head, hold } = live.view;
-  const idleHead = inProgress === null && hold === null ? head && visibleTask(head) : null;
+  const idleHead = waitingHeadOf(live.view);
   return (
     <>
       {idleHead === null ? (
-        <p className="state-line">{nextSentences(live.view, ageMs, context).join(' ')}</p>
+        <p className="state-line">{describeNextOfThread(live.view, ageMs, context)}</p>
       ) : (
         <IdleReason head={idleHead} context={context} />
       )}
@@ -248,9 +225,7 @@ const FrontFacts = ({ thread, strip, live }: FrontProps) => {
         </p>
       )}
       {front !== null && <TaskLine task={front} />}
-      {front === null && strip.front !== null && (
-        <p className="state-line">The task at the front is in a queue that you may not read.</p>
-      )}
+      {front === null && strip.front !== null && <p className="state-line">{hiddenFrontText}</p>}
       {strip.front === null && <p className="state-line">{idleText}</p>}
       {front?.lease !== undefined && <LeaseFacts lease={front.lease} />}
       {front?.error !== undefined && front.lease === undefined && (

@@ -1,5 +1,12 @@
 import { Checkbox, Group, TextInput } from '@mantine/core';
-import { limits, type HoldResult, type ThreadHold, type ThreadStrip } from '@spool/contracts';
+import {
+  goneDeadTaskText,
+  limits,
+  untilResolvedText,
+  type HoldResult,
+  type ThreadHold,
+  type ThreadStrip,
+} from '@spool/contracts';
 import { useState } from 'react';
 import { useMissingPermission } from '../../api/session.js';
 import { useHold, useThread, type ThreadKey } from '../../api/threads.js';
@@ -136,9 +143,8 @@ export const HoldBanner = ({ thread, hold, strip }: HoldProps) => (
         </>
       ) : (
         <>
-          until somebody restarts, skips or drops task <TaskLink id={hold.deadTaskId} />
-          {hold.deadTaskGone === true &&
-            '. That task is no longer among the dead tasks, so it cannot be restarted.'}
+          {untilResolvedText} <TaskLink id={hold.deadTaskId} />
+          {hold.deadTaskGone === true && `. ${goneDeadTaskText}`}
         </>
       )}
       {hold.until !== null && (

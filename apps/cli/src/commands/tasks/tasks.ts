@@ -141,7 +141,7 @@ const withTime = (text: string, at: string | undefined): string =>
 const asCode = (code: never): string => String(code);
 
 /** Describes when a task or a thread runs next. */
-export const describeNextStep = ({ code, taskId, at, ahead }: NextStep): string => {
+const describeNextStep = ({ code, taskId, at, ahead }: NextStep): string => {
   switch (code) {
     case 'ready':
       if (ahead !== undefined) return describeTasksAhead(ahead);
@@ -183,7 +183,7 @@ const describeOwnLimit = ({ override }: Cause): string =>
   override === undefined ? '' : ` This is its own limit, set ${describeTerms(override)}.`;
 
 /** Describes when the task of an explanation runs, or the head of its thread. */
-export const describeRun = ({ state, causes, next }: Explanation): string => {
+const describeRun = ({ state, causes, next }: Explanation): string => {
   if (state === 'IN_PROGRESS') return 'now';
   const pauses = causes.filter(({ code }) => code === 'queue_paused');
   if (next.code === 'after_resume' && pauses.length > 0) return describeResume(pauses);

@@ -1,16 +1,21 @@
-import { SpoolProblem } from '@spool/client';
+import { SpoolProblem, type ThreadView } from '@spool/client';
 import {
+  describeNextOfThread,
+  describeWaitingHead,
   entriesOf,
   exportFormat,
-  type FailureForecast,
+  goneDeadTaskText,
   type HeldThread,
+  hiddenFrontText,
   limits,
-  type NextStep,
+  type OneStrip,
   type Resolution,
   resolution,
   type ThreadHold,
   type ThreadMember,
   type ThreadSummary,
+  untilResolvedText,
+  waitingHeadOf,
 } from '@spool/contracts';
 import { Argument, Option, type Command } from 'commander';
 import { listCommand, printList, subcommand, timeArgument, type PagingOptions } from '../../arguments.js';
@@ -18,8 +23,8 @@ import { withContext, type CommandContext } from '../../context.js';
 import { CommandError, exitCodes, ReportedError } from '../../errors.js';
 import { escapeText, formatTime, type Column, type ConfirmOptions } from '../../terminal.js';
 import { ifReadable, warnOfSideEffects } from '../operations/side-effects.js';
-import { describeHold } from './error-names.js';
-import { describeNextStep, describeRun, taskColumns } from './tasks.js';
+import { describeHold, formatCause } from './error-names.js';
+import { taskColumns } from './tasks.js';
 import { exportHistory, type HistoryOptions, printFirstPage, printHistory } from './thread-history.js';
 
 interface ScopeOptions {
@@ -64,19 +69,31 @@ const holdColumns: readonly Column<HeldThread>[] = [
   { title: 'REASON', value: describeHold },
 ];
 
-const describeForecast = (forecast: FailureForecast): string => {
-  if (forecast.outcome === 'cancelled')
-    return `it is cancelled, because task ${forecast.supersededBy} supersedes it`;
-  return forecast.outcome === 'dead'
-    ? 'it dies'
-    : `attempt ${forecast.attempt}, due ${formatTime(forecast.at)}`;
-};
-
 const withScopeOption = (command: Command): Command =>
   command.option('-q, --queue <queue>', 'the queue of the thread, if that queue has threadScope "queue"');
 
 const isNotFound = (error: unknown): boolean =>
   error instanceof SpoolProblem && error.code === 'thread_not_found';
+
+/** The last error of the task at the front, unless that task runs again. */
+const blockingErrorOf = ({ front, rootCause, headline }: OneStrip): string | undefined =>
+  front === null || 'hidden' in front || front.error === undefined || front.lease !== undefined
+    ? undefined
+    : formatCause(rootCause ?? front.error, headline);
+
+/** What a thread without live tasks is waiting for. */
+const describeEmpty = (id: string, strip: OneStrip | null | undefined): string[] => {
+  const idle = `Thread ${id} is idle: it has no live tasks.`;
+  if (!strip?.hold) return [idle];
+  const { deadTaskId, deadTaskGone } = strip.hold;
+  if (deadTaskId === undefined) return [idle, `It has ${describeTerms(strip.hold)}`];
+  const error = blockingErrorOf(strip);
+  return [
+    `Thread ${id} is held ${untilResolvedText} ${deadTaskId}.`,
+    ...(deadTaskGone === true ? [goneDeadTaskText] : []),
+    ...(error === undefined ? [] : [`Its error: ${error}`]),
+  ];
+};
 
 /**
  * Shows the history of a thread without live tasks, and passes on any other error. The command still fails, because
@@ -91,16 +108,15 @@ const explainIdle = async (
   const { client, output } = context;
   if (output.isJson || !isNotFound(error)) throw error;
   const history = await client.threads.history(id, { queue, limit: limits.defaultListItems, summary: true });
-  const hold = await readHold(context, id, { queue });
-  if (entriesOf(history).length === 0 && !hold) {
+  const strip = await readStrip(context, id, { queue });
+  if (entriesOf(history).length === 0 && !strip?.hold) {
     const hint = queue === undefined ? ', or add --queue if its queue has threadScope "queue"' : '';
     throw new CommandError(
       `Thread "${id}" has no live tasks and no history. Check its id${hint}.`,
       exitCodes.refused,
     );
   }
-  await output.line(escapeText(`Thread ${id} is idle: it has no live tasks.`));
-  if (hold) await output.line(escapeText(`It has ${describeTerms(hold)}`));
+  for (const line of describeEmpty(id, strip)) await output.line(escapeText(line));
   await printFirstPage(context, history);
   throw new ReportedError(exitCodes.refused);
 };
@@ -166,16 +182,26 @@ interface HoldOptions extends EndOptions {
 const readHolds = async ({ client }: CommandContext, threadId: string): Promise<HeldThread[]> =>
   (await ifReadable(client.threads.holds({ threadId })))?.items ?? [];
 
-/** The hold of a thread. Null if it has none, and undefined if the key may not read it. */
-const readHold = (
+/** The strip of a thread. Null if it has none, and undefined if the key may not read it. */
+const readStrip = (
   { client }: CommandContext,
   id: string,
   { queue }: ScopeOptions,
+): Promise<OneStrip | null | undefined> =>
+  client.threads.strip(id, { queue }).catch((error: unknown) => (isNotFound(error) ? null : undefined));
+
+/** The hold of a thread. Null if it has none, and undefined if the key may not read it. */
+const readHold = (
+  context: CommandContext,
+  id: string,
+  scope: ScopeOptions,
 ): Promise<ThreadHold | null | undefined> =>
-  client.threads.strip(id, { queue }).then(
-    ({ hold }) => hold,
-    (error: unknown) => (isNotFound(error) ? null : undefined),
-  );
+  readStrip(context, id, scope).then((strip) => strip && strip.hold);
+
+const describeHeld = ({ deadTaskId, deadTaskGone, heldBy, reason, until }: ThreadHold): string =>
+  deadTaskId === undefined
+    ? `by ${heldBy}: ${reason}${until === null ? '' : `; it ends at ${formatTime(until)}`}`
+    : `${untilResolvedText} ${deadTaskId}${deadTaskGone === true ? `. ${goneDeadTaskText}` : ''}`;
 
 const describeTerms = ({ heldBy, until, reason }: ThreadHold): string =>
   `a hold ${until === null ? 'without an end' : `until ${formatTime(until)}`}, by ${heldBy}: ${reason}`;
@@ -268,13 +294,40 @@ const resolveThread = async (
   );
 };
 
-/** Only the explanation of a ready head knows of the limits and the breaker that keep it waiting. */
-const describeHeadRun = async ({ client }: CommandContext, next: NextStep): Promise<string> => {
-  const explanation =
-    next.code === 'ready' && next.taskId !== undefined
-      ? await ifReadable(client.tasks.explain(next.taskId))
-      : null;
-  return explanation?.state === 'ENQUEUED' ? describeRun(explanation) : describeNextStep(next);
+/** The sentences of the console's page of a thread. */
+const describeNext = async (
+  { client }: CommandContext,
+  thread: ThreadView,
+  nowMs: number,
+): Promise<string> => {
+  const time = { nowMs, zone: 'UTC' };
+  const head = waitingHeadOf(thread);
+  if (head === null) return describeNextOfThread(thread, 0, time) || hiddenFrontText;
+  // The head may have started or gone since the thread was read.
+  const explanation = await ifReadable(client.tasks.explain(head.id));
+  return explanation?.state === 'ENQUEUED' ? describeWaitingHead(head, explanation, time) : '';
+};
+
+const showThread = async (context: CommandContext, id: string, { queue }: ScopeOptions): Promise<void> => {
+  const { client, output } = context;
+  const thread = await client.threads
+    .get(id, { queue })
+    .catch((error: unknown) => explainIdle(context, id, { queue }, error));
+  if (output.isJson) return await output.document(thread);
+  const strip = await readStrip(context, id, { queue });
+  const { hold } = thread;
+  await output.details([
+    ['thread', thread.threadId],
+    ['of queue', thread.queue],
+    ['members', thread.size],
+    ['since', formatTime(thread.since)],
+    ['held', hold && describeHeld(hold)],
+    ['in progress', describeMember(thread.inProgress)],
+    ['head', describeMember(thread.head)],
+    ['error', strip && blockingErrorOf(strip)],
+    ['next', await describeNext(context, thread, await context.serverNowMs())],
+    ['dead', thread.deadCount],
+  ]);
 };
 
 const yesOption = ['-y, --yes', 'do not ask before a hold of somebody else ends'] as const;
@@ -333,27 +386,5 @@ export const addThreads = (program: Command): void => {
   addHoldCommands(threads);
   withScopeOption(
     subcommand(threads, 'show <id>', 'Show a thread with its running task and its next task'),
-  ).action(
-    withContext(async (context, id: string, { queue }: ScopeOptions) => {
-      const { client, output } = context;
-      const thread = await client.threads
-        .get(id, { queue })
-        .catch((error: unknown) => explainIdle(context, id, { queue }, error));
-      if (output.isJson) return await output.document(thread);
-      const holds = thread.hold?.deadTaskId === undefined ? [] : await readHolds(context, id);
-      const hold = holds.find((one) => one.queue === thread.queue) ?? thread.hold;
-      await output.details([
-        ['thread', thread.threadId],
-        ['of queue', thread.queue],
-        ['members', thread.size],
-        ['since', formatTime(thread.since)],
-        ['held', hold && describeHold(hold)],
-        ['in progress', describeMember(thread.inProgress)],
-        ['if it fails', thread.ifItFails && describeForecast(thread.ifItFails)],
-        ['head', describeMember(thread.head)],
-        ['the head runs', thread.next && (await describeHeadRun(context, thread.next))],
-        ['dead', thread.deadCount],
-      ]);
-    }),
-  );
+  ).action(withContext(showThread));
 };
