@@ -32,6 +32,14 @@ describe('A file of settings', () => {
     });
   });
 
+  it('names a $NAME in single quotes as quoted, and passes on one without them', () => {
+    expect(parseSettings("A='$ECRET'\nB=$ECRET")).toEqual({
+      A: '$ECRET',
+      B: '$ECRET',
+      SPOOL_QUOTED_SETTINGS: 'A',
+    });
+  });
+
   it('is read as docs/reference/settings.md shows it', () => {
     const page = readFileSync(new URL('../../docs/reference/settings.md', import.meta.url), 'utf8');
     const [, example = ''] = /^```ini\n(.*?)^```$/ms.exec(page) ?? [];

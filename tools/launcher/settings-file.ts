@@ -49,7 +49,7 @@ function parseAssignments(text: string): Map<string, Assignment> {
 
 /**
  * The settings of a text, for which `isWanted` holds. The service cannot see quotes, so `SPOOL_QUOTED_SETTINGS` tells it
- * which values have a `${NAME}` on purpose.
+ * which values have a `${NAME}`, or begin with `$`, on purpose.
  *
  * @throws an error that names the line, but not its value
  */
@@ -64,9 +64,12 @@ export function parseSettings(
       throw new Error(
         `Line ${line} has a \${NAME}, which Spool does not expand. Write the value itself, or set ${name} in the environment. To keep the text as it is, put single quotes around it.`,
       );
+  const quoted = wanted.filter(
+    ([, { value, hasSingleQuotes }]) => hasSingleQuotes && (variable.test(value) || value.startsWith('$')),
+  );
   return {
     ...Object.fromEntries(wanted.map(([name, { value }]) => [name, value])),
-    ...(withVariable.length > 0 && { SPOOL_QUOTED_SETTINGS: withVariable.map(([name]) => name).join() }),
+    ...(quoted.length > 0 && { SPOOL_QUOTED_SETTINGS: quoted.map(([name]) => name).join() }),
   };
 }
 

@@ -244,6 +244,35 @@ describe('The check of spool apply', () => {
     expect(JSON.stringify([file, lines, refused])).not.toMatch(/aaaa|bbbb|s3cret/);
   });
 
+  it.each([
+    ['Bearer $TOKEN', {}],
+    ['"bearer $(API_TOKEN_2)"', {}],
+    ['$TOKEN', {}],
+    ["{ env: TOKEN, prefix: 'Bearer ' }", { TOKEN: '$(TOKEN)' }],
+  ])('does not store the unexpanded header %s', async (value, variables) => {
+    const working = pushing('kept', ', headers: { Authorization: Bearer one }');
+    await apply(working, '--yes');
+    for (const name of ['kept', 'unborn']) {
+      const text = pushing(name, `, headers: { Authorization: ${value} }`);
+      const { code, lines } = await applyWith(variables, text, '--yes');
+      expect([code, lines.at(-2)]).toEqual([
+        2,
+        expect.stringMatching(/push.headers.Authorization: .*nothing has expanded/),
+      ]);
+    }
+    expect((await apply(working)).stdout).toBe('0 changes applied.\n');
+  });
+
+  it('stores other dollar signs and a quoted $NAME, and goes on applying a stored $NAME', async () => {
+    const text = (key: string, team: string) =>
+      pushing('dollars', `, headers: { Key: ${key}, Note: Prices in $USD, Word: $ecret, Team: ${team} }`);
+    expect((await apply(text("'Bearer $ECRET'", 'a'), '--yes')).code).toBe(0);
+    expect((await apply(text('Bearer $ECRET', 'a'))).stdout).toBe('0 changes applied.\n');
+    const reader = await keyWith({ scopes: ['read'] });
+    expect((await applyWith(reader, text('Bearer $ECRET', 'b'), '--dry-run')).code).toBe(0);
+    expect((await apply(text('Bearer $ECRET', 'b'), '--yes')).stdout).toBe('1 change applied.\n');
+  });
+
   it('gives a key that may not set a secret the same result for the right and a wrong value', async () => {
     const withSecret = (secret: string) =>
       `${pushing('guarded', `, headers: { Key: ${secret} }`)}schedules:\n  guarded: { queue: guarded, task: { payload: { card: ${secret} } }, specs: [{ cron: '@yearly' }] }`;

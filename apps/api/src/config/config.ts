@@ -7,7 +7,7 @@ import { readSecretFiles } from './secret-files.js';
 import type { GroupGrant } from './group-roles.js';
 import { type Environment, environmentSchema, tlsSettingsOf } from './settings.js';
 import { readTracingSettings, type Variables } from './tracing-settings.js';
-import { unexpandedSettings } from './unexpanded-settings.js';
+import { quotedSettings, unexpandedSettings } from './unexpanded-settings.js';
 import { misspeltSettings } from './unknown-settings.js';
 
 const configOf = (environment: Environment, variables: Variables) => ({
@@ -27,6 +27,7 @@ const configOf = (environment: Environment, variables: Variables) => ({
   encryptionKeys: environment.SPOOL_ENCRYPTION_KEY ?? [],
   isOpenApiPublic: environment.SPOOL_PUBLIC_OPENAPI === 'on',
   adminPassword: environment.SPOOL_ADMIN_PASSWORD,
+  quotedSettings: quotedSettings(variables),
   apiKey: environment.SPOOL_API_KEY,
   localSignIn: environment.SPOOL_LOCAL_SIGN_IN,
   oidcIssuer: environment.SPOOL_OIDC_ISSUER,

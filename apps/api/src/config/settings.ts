@@ -188,7 +188,7 @@ export const environmentSchema = z
         'The launcher sets this to `on` for the private database, which has no standby. Do not set it yourself.',
       ),
     SPOOL_QUOTED_SETTINGS: optional(text('a list of settings')).describe(
-      'The settings that may contain a `${NAME}`, separated by commas. The launcher sets this for the values that have single quotes in `spool.env`.',
+      'The settings that may contain a `${NAME}` or be a `$NAME`, separated by commas. The launcher sets this for the values that have single quotes in `spool.env`.',
     ),
     SPOOL_CONSOLE_DIR: optional(text('a folder')).describe(
       'The folder from which Spool serves the files of the web console. By default Spool serves the console that comes with it.',

@@ -123,6 +123,33 @@ describe('A first start', () => {
     await expect(startAndStop(file, empty().url)).rejects.toThrow(/no-folder.* SPOOL_DATA_DIR/);
   });
 
+  it.each(['$CONSOLE_SECRET', '$(CONSOLE_SECRET)'])('refuses the password %s', async (password) => {
+    const attempt = start('unexpanded', { SPOOL_ADMIN_PASSWORD: password }, empty().url);
+    await expect(attempt).rejects.toThrow(/SPOOL_ADMIN_PASSWORD .*nothing has expanded/);
+  });
+
+  it('takes such a password if it is quoted, and later starts need no quotes', async () => {
+    const own = await createTestDatabase();
+    const password = '$ECRET_WORD';
+    try {
+      for (const SPOOL_QUOTED_SETTINGS of ['SPOOL_ADMIN_PASSWORD', '']) {
+        const replica = await start(
+          'quoted',
+          { SPOOL_ADMIN_PASSWORD: password, SPOOL_QUOTED_SETTINGS },
+          own.url,
+        );
+        const session = await callerOf(replica.url, null)('POST', '/v1/session', {
+          username: 'admin',
+          password,
+        });
+        await replica.kill();
+        expect(session.status).toBe(200);
+      }
+    } finally {
+      await own.drop();
+    }
+  });
+
   it('follows one that failed, uses given credentials, prints neither, and warns of a weak password', async () => {
     const [password, apiKey] = ['Password1', `spool_ours_${'k'.repeat(40)}`];
     const settings = { SPOOL_ADMIN_PASSWORD: password, SPOOL_API_KEY: apiKey, SPOOL_LOG_LEVEL: 'warn' };

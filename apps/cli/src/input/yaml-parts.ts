@@ -2,7 +2,7 @@
  * Turns a YAML document into the values of JSON. The package's own `toJS` keeps neither places nor digits, and its
  * limit counts aliases whatever their size.
  */
-import { hasUnexpandedVariable } from '@spool/contracts';
+import { hasUnexpandedVariable, isBareVariable } from '@spool/contracts';
 import {
   isAlias,
   isCollection,
@@ -129,7 +129,7 @@ export class PartReader {
     const issue = findScalarIssue(node);
     if (issue !== null) this.refusals.refuse(node.range[0], issue);
     const { value, source, range } = node;
-    if (typeof value === 'string' && hasUnexpandedVariable(value))
+    if (typeof value === 'string' && (hasUnexpandedVariable(value) || isBareVariable(value)))
       return { value, offset, source: this.text.slice(range[0], range[1]) };
     return { value, offset, source: typeof value === 'number' ? source : undefined };
   }

@@ -33,7 +33,7 @@ const commentIssue = 'YAML comments begin with #: change or remove this comment.
 const commentLine = /^[ \t]*\/[/*]/;
 
 export interface ParsedYaml extends ParsedFile {
-  /** The number, or the text with a `${NAME}`, at a path as it is written. */
+  /** The number, or the text with a `${NAME}` or `$NAME`, at a path as it is written. */
   readonly sourceOf: (path: readonly PropertyKey[]) => string | undefined;
   readonly warnings: readonly { readonly line: number; readonly message: string }[];
 }

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { chmod, mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { Inject, Injectable } from '@nestjs/common';
-import { permission, username as usernameSchema } from '@spool/contracts';
+import { isBareVariable, permission, username as usernameSchema } from '@spool/contracts';
 import type { Logger } from 'pino';
 import { z } from 'zod';
 import { type Config, CONFIG, ConfigError, serviceUrl } from '../../config/config.js';
@@ -71,18 +71,28 @@ const writeFirst = async (directory: string, credentials: FirstCredentials): Pro
   }
 };
 
+/** Anybody could guess such a password. Later starts do not read the setting, so they do not check it. */
+const refuseVariable = ({ adminPassword, quotedSettings }: Config): void => {
+  if (isBareVariable(adminPassword ?? '') && !quotedSettings.includes('SPOOL_ADMIN_PASSWORD'))
+    throw new ConfigError(
+      'SPOOL_ADMIN_PASSWORD is a $NAME or $(NAME) that nothing has expanded: give the password itself. If you mean this text, set SPOOL_QUOTED_SETTINGS=SPOOL_ADMIN_PASSWORD.',
+    );
+};
+
 /**
  * At an installation's first start, creates the operator `admin` and an API key with every scope, and saves both in the
  * data directory. The file is written before the commit, so the database never has credentials that nobody knows. The
  * caller holds the migration lock.
  *
- * Returns null if operators already exist. Throws a {@link ConfigError} if the data directory is not writable.
+ * Returns null if operators already exist. Throws a {@link ConfigError} if the data directory is not writable, or if
+ * the given password is an unexpanded variable.
  */
 export const makeFirstCredentials = async (
   database: Database,
   config: Config,
 ): Promise<FirstCredentials | null> => {
   if (await database.read(hasOperators)) return null;
+  refuseVariable(config);
   const { id: keyId, secret } =
     (config.apiKey === null ? null : parseApiKey(config.apiKey)) ?? generateApiKey();
   const credentials = {

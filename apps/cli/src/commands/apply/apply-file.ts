@@ -7,7 +7,13 @@ import { findNumberWarning } from '../../input/yaml-warnings.js';
 import { parseYaml, type ParsedYaml } from '../../input/yaml.js';
 import { Messages } from './apply-messages.js';
 import { exactAdvice, exactSetting, isInPayload, readNumbers } from './apply-numbers.js';
-import { findVariableIssue, findVariableWarning, readSecret, type Environment } from './apply-variables.js';
+import {
+  findVariableIssue,
+  findVariableWarning,
+  isUnexpandedSecret,
+  readSecret,
+  type Environment,
+} from './apply-variables.js';
 import type { Describe } from './changes.js';
 import { describeUnknownKey } from './unknown-keys.js';
 
@@ -18,6 +24,8 @@ export interface Entry<Settings> {
   readonly name: string;
   readonly settings: Settings;
   readonly describe: Describe;
+  /** The secrets that are only a `$NAME`. One that Spool already has is no issue. */
+  readonly unexpandedSecrets: readonly Path[];
 }
 
 /** The other members of a file hold anchors, as in Docker Compose. */
@@ -105,10 +113,15 @@ export class ApplyFile {
       }
       // A name alone has every default.
       const entry = this.#readNumbers(section, name, written ?? {}, describe);
+      const unexpandedSecrets: Path[] = [];
       const settings = readSettings(entry, {
         textOf: (_, path) => this.#yaml.sourceOf([section, name, ...path]),
-        resolve: (value, path) =>
-          this.#resolve(value, this.#yaml.sourceOf([section, name, ...path]), path, describe),
+        resolve: (value, path) => {
+          const source = this.#yaml.sourceOf([section, name, ...path]) ?? '';
+          const resolved = this.#resolve(value, source, path, describe);
+          if (isUnexpandedSecret(resolved, source, path)) unexpandedSecrets.push(path);
+          return resolved;
+        },
       });
       if (this.#issues.count > issuesBefore) return [];
       const prepared =
@@ -129,7 +142,7 @@ export class ApplyFile {
         if (warning !== null)
           this.#warnings.add(() => describe(path, isInPayload(path) ? `${warning} ${exactAdvice}` : warning));
       }
-      return [{ name, settings: parsed.data, describe }];
+      return [{ name, settings: parsed.data, describe, unexpandedSecrets }];
     });
   }
 
@@ -143,8 +156,8 @@ export class ApplyFile {
     return readNumbers(settings, { isExact: isExact === true, sourceOf, refuse });
   }
 
-  #resolve(value: unknown, source: string | undefined, path: Path, describe: Describe): unknown {
-    const issue = findVariableIssue(source ?? '', path);
+  #resolve(value: unknown, source: string, path: Path, describe: Describe): unknown {
+    const issue = findVariableIssue(source, path);
     const warning = findVariableWarning(value, path);
     if (issue !== null) this.#issues.add(() => describe(path, issue));
     else if (warning !== null) this.#warnings.add(() => describe(path, warning));

@@ -1,4 +1,4 @@
-import { hasUnexpandedVariable, isObject } from '@spool/contracts';
+import { hasUnexpandedVariable, isBareVariable, isObject } from '@spool/contracts';
 import type { Path } from '../../input/settings.js';
 import { isInPayload } from './apply-numbers.js';
 
@@ -15,6 +15,15 @@ export const findVariableIssue = (source: string, path: Path): string | null => 
   const advice = secretSetting.test(path.join('.')) ? readAdvice : 'Write the value itself.';
   return `Spool does not expand \${NAME}. ${advice} To keep the text as it is, put single quotes around it.`;
 };
+
+/** Whether a secret is a `$NAME` or `$(NAME)` that must not be newly stored. Single quotes keep such a text. */
+export const isUnexpandedSecret = (value: unknown, source: string, path: Path): boolean =>
+  typeof value === 'string' &&
+  secretSetting.test(path.join('.')) &&
+  !source.startsWith("'") &&
+  isBareVariable(value);
+
+export const unexpandedSecretIssue = `This is a $NAME or $(NAME) that nothing has expanded. ${readAdvice} To store the text as it is, write it with single quotes around it.`;
 
 /** The warning for a secret that seems to expect the replacement of a variable. It does not repeat the secret. */
 export const findVariableWarning = (value: unknown, path: Path): string | null =>

@@ -128,8 +128,10 @@ The file:
 
 Secrets of push queues:
   Only the form { env: NAME } reads a variable. The command refuses \${NAME},
-  except in single quotes or in a payload. A push block without headers keeps
-  the stored headers, and headers: {} removes them.
+  except in single quotes or in a payload. Without single quotes, it also
+  refuses a new secret that is only $NAME or $(NAME) in capitals, alone or after
+  Bearer. A push block without headers keeps the stored headers, and headers: {}
+  removes them.
 
   Without the scope admin for every queue, the command shows each secret as a
   change, and cannot check in advance whether a push URL is allowed. If your key

@@ -1,5 +1,6 @@
 import {
   compareQueue,
+  type ConfigurationCheck,
   type Queue,
   queueConfiguration,
   type QueueConfiguration,
@@ -11,6 +12,7 @@ import {
 import type { CommandContext } from '../../context.js';
 import type { ApplyCheck } from '../apply/apply-check.js';
 import type { ApplyFile, Entry } from '../apply/apply-file.js';
+import { unexpandedSecretIssue } from '../apply/apply-variables.js';
 import type { Step } from '../apply/changes.js';
 import { issuesOfUnknown, unknownOfQueue } from '../apply/later-settings.js';
 
@@ -28,6 +30,18 @@ export const configurationOf = (queue: Queue): QueueConfiguration => {
 /** A push without `headers` keeps the stored ones, unlike every other setting that a file lacks. */
 const keptHeadersOf = ({ push }: QueueConfiguration, present: Queue | undefined): string[] =>
   push === null || push.headers !== undefined ? [] : Object.keys(present?.push?.headers ?? {});
+
+/** An issue for each `$NAME` that would be newly stored as a secret. */
+const issuesOfSecrets = (
+  { unexpandedSecrets, describe }: WantedQueue,
+  { unchangedSecrets, warnings }: ConfigurationCheck,
+): string[] => {
+  // Spool warns a key that may not compare the stored secrets. Such a key cannot store one either.
+  if (unchangedSecrets.length === 0 && warnings.length > 0) return [];
+  return unexpandedSecrets
+    .filter((path) => !unchangedSecrets.includes(`/${path.join('/')}`))
+    .map((path) => describe(path, unexpandedSecretIssue));
+};
 
 /** The queues of a file beside those of Spool. */
 export class QueueApply {
@@ -81,7 +95,8 @@ export class QueueApply {
       }));
   }
 
-  async #planPut({ name, settings: wanted, describe }: WantedQueue, check: ApplyCheck): Promise<Step[]> {
+  async #planPut(entry: WantedQueue, check: ApplyCheck): Promise<Step[]> {
+    const { name, settings: wanted, describe } = entry;
     const { queues } = this.context.client;
     const present = this.#present.get(name);
     const kept = keptHeadersOf(wanted, present);
@@ -102,12 +117,11 @@ export class QueueApply {
     const assumedQueues = this.#assume(
       chainOf(name, this.result).filter((target) => this.result.has(target)),
     );
-    const { issues, warnings } = await check.ask(describe, () =>
-      queues.check(name, { configuration, assumedQueues }),
-    );
-    for (const warning of warnings) check.warn(describe([], warning));
+    const checked = await check.ask(describe, () => queues.check(name, { configuration, assumedQueues }));
+    for (const warning of checked.warnings) check.warn(describe([], warning));
     check.issues.push(...issuesOfUnknown(unknown, describe));
-    if (issues.length > 0) return [];
+    if (checked.issues.length > 0) return [];
+    check.issues.push(...issuesOfSecrets(entry, checked));
     const settings = changes ?? (await compare()).map((change) => ({ ...change, before: undefined }));
     // The queue is as the difference showed it, or the call is refused.
     const condition =
