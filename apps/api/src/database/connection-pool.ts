@@ -80,6 +80,11 @@ export class ConnectionPool {
     });
   }
 
+  /** Lets a reserved pool get a connection first, if the database server limits the number of connections. */
+  yieldTo(reserved: ConnectionPool): void {
+    this.queue.yieldTo(reserved.queue);
+  }
+
   /** The maximum number of connections. */
   get size(): number {
     return this.dataSource.options.poolSize ?? 1;

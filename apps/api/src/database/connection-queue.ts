@@ -30,6 +30,10 @@ const poolBusy = (): Error =>
  *
  * A free connection is handed out at once. A new connection takes one of `allowedAttempts`, which is given back unless
  * the server refuses for too many connections. Such a refusal takes all the others too, and they return one at a time.
+ *
+ * At such a limit, a main pool yields to its reserved pool, so that keepalives get through. If the reserved pool has no
+ * connection, it tries first, and the main pool closes one for each of its refusals. A main pool that has grown up to
+ * the limit also closes one, which leaves room for the reserved pool of another replica.
  */
 export class ConnectionQueue {
   private readonly callers = new Set<Caller>();
@@ -39,6 +43,12 @@ export class ConnectionQueue {
   private lastRefusal: unknown;
   private timer: NodeJS.Timeout | undefined;
   private watchedPool: DriverPool | undefined;
+  private reserved: ConnectionQueue | undefined;
+  private main: ConnectionQueue | undefined;
+  /** Whether the pool has opened a connection since its last refusal. */
+  private hasGrown = false;
+  /** Whether the pool must close its next free connection. */
+  private owesConnection = false;
 
   constructor(private readonly dataSource: DataSource) {}
 
@@ -61,16 +71,23 @@ export class ConnectionQueue {
 
   /** Serves as many callers as possible. Call it when a connection has closed, which makes room for another. */
   readonly serve = (): void => {
+    if (this.owesConnection) this.closeOne();
     for (const caller of this.callers) {
       if (caller.isServed) continue;
       if (this.needsNoAttempt) void this.obtainFor(caller);
-      else if (this.hasRoom && this.allowedAttempts > 0) void this.attemptFor(caller);
+      else if (this.hasRoom && this.allowedAttempts > 0 && this.reserved?.isShutOut !== true)
+        void this.attemptFor(caller);
       else break;
     }
     this.watchReleases();
     if (this.timer === undefined && (this.callers.size > 0 || this.allowedAttempts < maxAttempts))
       this.allowAttemptAfter(times.connectionBackoffMs);
   };
+
+  yieldTo(reserved: ConnectionQueue): void {
+    this.reserved = reserved;
+    reserved.main = this;
+  }
 
   endBackoff(): void {
     this.allowedAttempts = maxAttempts;
@@ -95,6 +112,36 @@ export class ConnectionQueue {
     return this.openConnections + this.attempts.size < (this.dataSource.options.poolSize ?? 1);
   }
 
+  /** Whether callers wait for a first connection, which the server has refused. */
+  get isShutOut(): boolean {
+    const [oldest] = this.callers;
+    return oldest !== undefined && this.refusals > oldest.refusalsBefore && this.openConnections === 0;
+  }
+
+  /** A pool keeps its last connection, because another program may take the room. */
+  private get canSpare(): boolean {
+    return this.openConnections + this.attempts.size > 1;
+  }
+
+  private closeOne(): void {
+    if (!this.canSpare) this.owesConnection = false;
+    if (this.openConnections < 2 || !this.needsNoAttempt) return;
+    this.owesConnection = false;
+    this.obtain().then(
+      (connection) => connection.end(),
+      () => undefined,
+    );
+  }
+
+  /** Opens a connection for later callers, if the pool has none. */
+  openFirst(): void {
+    if (this.openConnections > 0 || this.callers.size > 0) return;
+    this.take().then(
+      (connection) => connection.release(),
+      () => undefined,
+    );
+  }
+
   private obtain(): Promise<PoolConnection> {
     // TypeORM does not type its driver's connections.
     return this.dataSource.driver.obtainMasterConnection() as Promise<PoolConnection>;
@@ -104,7 +151,9 @@ export class ConnectionQueue {
   private async obtainFor(caller: Caller): Promise<boolean> {
     caller.isServed = true;
     try {
+      const isNew = !this.needsNoAttempt;
       const connection = await this.obtain();
+      this.hasGrown ||= isNew;
       if (this.remove(caller)) caller.resolve(connection);
       else connection.release();
     } catch (error) {
@@ -119,6 +168,7 @@ export class ConnectionQueue {
   }
 
   private async attemptFor(caller: Caller): Promise<void> {
+    if (this.refusals > 0) this.reserved?.openFirst();
     this.allowedAttempts -= 1;
     const attempt = this.obtainFor(caller);
     this.attempts.add(attempt);
@@ -129,6 +179,7 @@ export class ConnectionQueue {
     // If the other attempts get no connection either, none can become free, and the refusal answers every caller.
     await Promise.all(this.attempts);
     if (this.openConnections > 0) return;
+    if (this.main?.canSpare === true && hourlyLimitOf(this.lastRefusal) === null) return this.main.makeRoom();
     for (const other of this.callers) if (!other.isServed) this.fail(other, this.lastRefusal);
   }
 
@@ -137,7 +188,15 @@ export class ConnectionQueue {
     this.lastRefusal = refusal;
     this.allowedAttempts = 0;
     // Room for a connection can come at any moment, but an hourly limit lasts.
-    this.allowAttemptAfter(hourlyLimitOf(refusal) === null ? times.connectionBackoffMs : limitTrialMs);
+    const isHourly = hourlyLimitOf(refusal) !== null;
+    this.allowAttemptAfter(isHourly ? limitTrialMs : times.connectionBackoffMs);
+    if (this.hasGrown && this.reserved !== undefined && !isHourly) this.makeRoom();
+    this.hasGrown = false;
+  }
+
+  private makeRoom(): void {
+    this.owesConnection = true;
+    this.serve();
   }
 
   private allowAttempt(): void {
@@ -153,9 +212,9 @@ export class ConnectionQueue {
     }, delayMs).unref();
   }
 
-  /** Listens only while callers wait, because a data source can outlive the queues that use it. */
+  /** Listens only while a release is awaited, because a data source can outlive the queues that use it. */
   private watchReleases(): void {
-    const pool = this.callers.size > 0 ? this.pool : undefined;
+    const pool = this.callers.size > 0 || this.owesConnection ? this.pool : undefined;
     if (pool === this.watchedPool) return;
     this.watchedPool?.off('release', this.serve);
     this.watchedPool = pool?.on('release', this.serve);

@@ -111,6 +111,7 @@ const providers: Provider[] = [
 @Module({ providers, exports: providers })
 export class DatabaseModule {
   constructor(@Inject(CONFIG) config: Config, metrics: Metrics, main: Database, urgent: UrgentDatabase) {
+    main.pool.yieldTo(urgent.pool);
     registerPoolMetrics(metrics, {
       main: { pool: main.pool, size: config.databasePoolSize },
       urgent: { pool: urgent.pool, size: urgentPoolSize },

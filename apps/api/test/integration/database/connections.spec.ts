@@ -1,4 +1,5 @@
 // @nightly It starts a database server of its own, and waits for idle connections to close.
+import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { type HooksOf, NetworkProxy } from '@spool/test-bed/database-proxies.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
@@ -111,6 +112,93 @@ describe.each(Object.entries(limits))('A pool at the limit of %s', (_, impose) =
     expect(attempts()).toBeLessThan(50);
     await lift();
     expect(await select(database)).toHaveLength(1);
+  });
+});
+
+describe('The pools of an account that may have 6 connections', () => {
+  const setUp = async () => {
+    const user = freshName('shared').replace('-', '_');
+    await root().query(`CREATE USER ${user} IDENTIFIED BY 'secret' WITH MAX_USER_CONNECTIONS 100`);
+    await root().query(`GRANT ALL ON ${new URL(server().url).pathname.slice(1)}.* TO ${user}`);
+    const openEmpty = async (size: number) => {
+      const database = await open(urlOf(user), size);
+      await database.pool.use(async (connection) => connection.discard());
+      return database;
+    };
+    const openReplica = async () => {
+      const [main, urgent] = [await openEmpty(10), await openEmpty(3)];
+      main.pool.yieldTo(urgent.pool);
+      return { main, urgent };
+    };
+    const replicas = [await openReplica(), await openReplica()];
+    await root().query(`ALTER USER ${user} WITH MAX_USER_CONNECTIONS 6`);
+    const sessions = async () => {
+      const query = 'SELECT id AS id FROM information_schema.processlist WHERE user = ?';
+      return (await root().query<RowDataPacket[]>(query, [user]))[0].map((row) => row['id']);
+    };
+    const killAll = async () => {
+      for (const id of await sessions())
+        await root()
+          .query(`KILL ${id}`)
+          .catch(() => undefined);
+    };
+    return { replicas, sessions, killAll };
+  };
+
+  /** Keeps 20 callers busy until the test ends. */
+  const load = (database: Database, work = () => select(database, 'SLEEP(0.01)')) => {
+    const state = { isOver: false, done: 0 };
+    const loops = Array.from({ length: 20 }, async () => {
+      while (!state.isOver)
+        await work().then(
+          () => (state.done += 1),
+          () => pause(10),
+        );
+    });
+    cleanUps.push(() => Promise.all(loops));
+    cleanUps.push(() => (state.isOver = true));
+    return state;
+  };
+
+  const isServed = (database: Database) =>
+    select(database).then(
+      () => true,
+      () => false,
+    );
+
+  it('serve the reserved pool at once, each time that the connections are killed under load', async () => {
+    const { replicas, killAll } = await setUp();
+    const [{ main, urgent }] = replicas;
+    const state = load(main);
+    for (let round = 0; round < 4; round += 1) {
+      const before = state.done;
+      await until('work on the main pool', () => state.done > before + 50);
+      expect(await select(urgent)).toHaveLength(1);
+      await killAll();
+    }
+  });
+
+  it('serve the reserved pool while every connection of the main pool is stuck', async () => {
+    const { replicas, sessions, killAll } = await setUp();
+    const [{ main, urgent }] = replicas;
+    const { promise: stuck, resolve } = Promise.withResolvers<[]>();
+    let work = () => select(main, 'SLEEP(0.01)');
+    const state = load(main, () => work());
+    cleanUps.push(() => resolve([]));
+    await until('work on the main pool', () => state.done > 50);
+    await killAll();
+    work = () => main.pool.use(() => stuck);
+    await until('every slot is taken', async () => (await sessions()).length === 6);
+    expect(await select(urgent)).toHaveLength(1);
+  });
+
+  it('leave room for the reserved pool of another replica', async () => {
+    const [busy, other] = (await setUp()).replicas;
+    const state = load(busy.main);
+    await until('work on the busy replica', () => state.done > 100);
+    load(other.main);
+    await until('a connection for the other replica', () => isServed(other.urgent));
+    expect(await select(busy.urgent)).toHaveLength(1);
   });
 });
 

@@ -7,7 +7,7 @@ import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { createConnection } from 'mysql2/promise';
 import { LeaseGrace } from '../../../src/core/lease-grace.js';
 import { CommitWatch } from '../../../src/database/commit-watch.js';
-import { Database } from '../../../src/database/database.js';
+import { Database, UrgentDatabase } from '../../../src/database/database.js';
 import { CommitMarker } from '../../../src/database/server/commit-markers.js';
 import { FollowPrimary } from '../../../src/features/failover/follow-primary.job.js';
 import { dumpOf, runOn } from '../../support/copied-servers.js';
@@ -271,6 +271,36 @@ it('a call waits for a connection of the pool if the account may open no further
     database.read((sql) => sql.rows('SELECT SLEEP(0.1)')),
   );
   expect(await Promise.all(reads)).toHaveLength(database.pool.size);
+});
+
+it('keepalives get a connection while the main pool is busy at the limit of the account', async () => {
+  const url = new URL(await newDatabase());
+  const [first] = servers();
+  const create = "CREATE USER six IDENTIFIED BY 'six' WITH MAX_USER_CONNECTIONS 100";
+  await runOn(first, '', create, `GRANT ALL ON ${name}.* TO six`);
+  const spool = await start(Object.assign(url, { username: 'six', password: 'six' }).href);
+  const calls = new TaskCalls(spool.call);
+  const queue = await calls.makeQueue();
+  await calls.enqueue(queue);
+  const task = await calls.takeOne(queue);
+  await runOn(first, '', 'ALTER USER six WITH MAX_USER_CONNECTIONS 6');
+  const { app } = spool.application;
+  const load = { isOver: false, done: 0 };
+  const loops = Array.from({ length: 20 }, async () => {
+    for (; !load.isOver; load.done += 1)
+      await app.get(Database).read((sql) => sql.rows('SELECT SLEEP(0.01)'));
+  });
+  try {
+    const { pool } = app.get(UrgentDatabase);
+    for (let left = pool.usage.idle; left > 0; left -= 1)
+      await pool.use(async (connection) => connection.discard());
+    const before = load.done;
+    await until('the main pool has grown', () => load.done > before + 200);
+    expect(await calls.keepalive([task])).toMatchObject([{ status: 'ok' }]);
+  } finally {
+    load.isOver = true;
+    await Promise.all(loops);
+  }
 });
 
 describe('SPOOL_PRIMARY_CHECK_MS', () => {
