@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
-import { limits, shortenStack } from '@spool/contracts';
+import { limits, shortenStack, textWithoutSecrets } from '@spool/contracts';
 import { type ErrorTraits, fingerprintOf } from './error-fingerprint.js';
 import { startProcessorClock } from '../../test/support/timing.js';
 
@@ -10,6 +10,18 @@ const groupOf = (traits: Partial<ErrorTraits>): string =>
 const groupOfMessage = (message: string): string => groupOf({ message });
 
 describe('The group of a message', () => {
+  it.each([
+    'POST https://shop.example/hooks/TOKEN.json failed with 500',
+    'Max retries exceeded with url: /services/TOKEN (Caused by NewConnectionError)',
+    'GET /files/TOKEN/download failed',
+    'PUT /blobs/TOKEN.tar.gz: quota exceeded',
+    'GET /files/TOKEN.json returned 404',
+  ])('stays the same if a hash is masked in %j', (text) => {
+    const message = text.replace('TOKEN', '9f86d081884c7d659a2feaa0c55ad015');
+    expect(textWithoutSecrets(message)).not.toContain('9f86');
+    expect(groupOfMessage(textWithoutSecrets(message))).toBe(groupOfMessage(message));
+  });
+
   it.each([
     ['(request req_f67073490922, after 22099 ms)', '(request req_a92fa808fb17, after 9072 ms)'],
     ['No order ord_12345678', 'No order ord_87654321'],

@@ -15,5 +15,5 @@ export * from './traces/parse-trace.js';
 export * from './traces/root-cause.js';
 export * from './traces/shorten-stack.js';
 export * from './traces/error-secrets.js';
-export { maskPath, tokensOfPath } from './traces/path-tokens.js';
+export { maskClearTokens, maskPath, tokensOfPath } from './traces/path-tokens.js';
 export type { TracedError, TraceFrame } from './traces/trace.js';

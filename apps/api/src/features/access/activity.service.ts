@@ -11,6 +11,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
 import { type Caller, coversEveryQueue, coversQueue, shownActorName } from '../../shared/caller.js';
 import { Cursors, idValue, timeValue } from '../../shared/cursor.js';
+import { withPushFor } from '../../shared/shown-push.js';
 import { isoTime } from '../../shared/time.js';
 import {
   type AuditHead,
@@ -137,6 +138,7 @@ const visibleOf = async (
  * - `heldBy` and `pendingIn`, which name the person who held a thread or started an operation.
  * - `inQueues`, which can name queues that the caller cannot access.
  * - An operation's `sideEffects`, unless the caller has access to every queue.
+ * - What may be a token in a push URL, unless the caller has `admin`.
  * - The whole state if it is about a queue that the caller cannot access, such as a schedule's former queue.
  */
 const toShownState = (state: AuditRecord['before'], caller: Caller): AuditEntry['before'] => {
@@ -144,7 +146,9 @@ const toShownState = (state: AuditRecord['before'], caller: Caller): AuditEntry[
   const { heldBy: _heldBy, pendingIn: _pendingIn, inQueues: _inQueues, sideEffects, ...others } = state;
   const shown = sideEffects !== undefined && coversEveryQueue(caller) ? { ...others, sideEffects } : others;
   const { queue } = state;
-  return typeof queue === 'string' && !coversQueue(caller, queue) ? { queue: hiddenValue } : shown;
+  return typeof queue === 'string' && !coversQueue(caller, queue)
+    ? { queue: hiddenValue }
+    : withPushFor(caller, shown);
 };
 
 const toActivityResponse = (record: AuditRecord, caller: Caller): AuditEntry => {

@@ -4,11 +4,12 @@ import {
   type ConfigurationCheck,
   givenValue,
   hiddenValue,
-  maskPath,
+  maskClearTokens,
   type QueueConfiguration,
   type QueuePush,
   type QueuePushRequest,
 } from '@spool/contracts';
+import { pushUrlFor, withStoredPath } from '../../shared/shown-push.js';
 import type { AddressGuard } from '../../outbound/address-guard.js';
 import { newSigningSecret, rotated } from '../../outbound/signature.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -50,7 +51,7 @@ const hiddenQuery = `?${hiddenValue}`;
 const shownUrlOf = (text: string): string => {
   const url = new URL(text);
   if (url.username !== '' || url.password !== '') Object.assign(url, { username: hiddenValue, password: '' });
-  url.pathname = maskPath(url.pathname, hiddenValue);
+  url.pathname = maskClearTokens(url.pathname, hiddenValue);
   if (url.search !== '') url.search = hiddenQuery;
   return url.href;
 };
@@ -91,7 +92,7 @@ const addressOf = (given: QueuePush, stored: PushAddress | null): PushAddress =>
     Object.assign(url, { username: keptUrl?.username, password: keptUrl?.password });
   if (hidden.includes('query')) url.search = keptUrl?.search ?? '';
   if (hidden.includes('path') && keptUrl !== null) {
-    if (url.pathname === maskPath(keptUrl.pathname, hiddenValue)) url.pathname = keptUrl.pathname;
+    if (url.pathname === maskClearTokens(keptUrl.pathname, hiddenValue)) url.pathname = keptUrl.pathname;
     else
       issues.push({
         path: '/push/url',
@@ -225,17 +226,18 @@ const planPush = async (
     if (present !== null) requireEveryQueue();
     return { shown: null, before: null, after: null };
   }
-  const { secret, ...settings } = given.push;
-  if (present !== null && keepsSecrets(given.push, present)) {
+  const push = { ...given.push, url: withStoredPath(given.push.url, present) };
+  const { secret, ...settings } = push;
+  if (present !== null && keepsSecrets(push, present)) {
     const shown = { ...settings, url: present.url, headers: present.headers };
     if (!isDeepStrictEqual(shown, present)) requireEveryQueue();
     return { shown, before: null, after: null };
   }
   requireEveryQueue();
-  const before = await readStored(sql, keyring, current, given.push);
+  const before = await readStored(sql, keyring, current, push);
   const address = addressOf(settings, before);
   // Replacing a secret that has leaked must not wait for a restart with a key.
-  const [firstSecret] = firstSecretsOf(given.push, present);
+  const [firstSecret] = firstSecretsOf(push, present);
   if (firstSecret !== undefined) keyring.requireSetting(firstSecret);
   return {
     shown: { ...settings, url: shownUrlOf(address.url), headers: hiddenHeadersOf(address.headers) },
@@ -293,16 +295,18 @@ export const maskedPush = async (
   const checked = await new Refusals().of('', () => checkPush(sql, keyring, change));
   const isKept = (path: string): boolean => checked?.unchangedSecrets.includes(`/push/${path}`) === true;
   const masked = (value: string): string => (value === hiddenValue ? value : givenValue);
-  const url = Object.assign(new URL(push.url), { hash: '' });
+  const url = Object.assign(new URL(withStoredPath(push.url, present)), { hash: '' });
+  const keepsPath = present !== null && url.pathname === new URL(present.url).pathname;
   if (url.username !== '' || url.password !== '')
     Object.assign(url, { username: masked(url.username), password: '' });
-  url.pathname = maskPath(url.pathname, givenValue);
+  url.pathname = maskClearTokens(url.pathname, givenValue);
   if (url.search !== '') url.search = masked(url.search.slice(1));
+  const shownUrl = present !== null && isKept('url') ? present.url : url.href;
   const headers = Object.entries(push.headers ?? present?.headers ?? {});
   return {
     ...push,
     ...(isGiven(secret) && !isKept('secret') && { secret: givenValue }),
-    url: present !== null && isKept('url') ? present.url : url.href,
+    url: keepsPath ? pushUrlFor(change.caller, shownUrl) : shownUrl,
     headers: Object.fromEntries(
       headers.map(([name, value]) => [name, isKept(`headers/${name}`) ? hiddenValue : masked(value)]),
     ),

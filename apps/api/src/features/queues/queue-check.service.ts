@@ -5,6 +5,7 @@ import { Database } from '../../database/database.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { Keyring } from '../../shared/keyring.js';
 import { Refusals } from '../../shared/refusals.js';
+import { withStoredPath } from '../../shared/shown-push.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { listQueues, type QueueRecord } from '../../store/queues/queues.js';
 import { checkPush, checkPushUrl } from './push-settings.js';
@@ -56,10 +57,11 @@ export class QueueCheckService {
     given: QueueConfiguration,
   ): Promise<ConfigurationCheck> {
     const refusals = new Refusals();
-    const url = given.push?.url;
+    const present = current?.configuration.push ?? null;
+    const url = given.push === null ? undefined : withStoredPath(given.push.url, present);
     // Check a new push URL only for admins. The check resolves the host name, so its result reveals details of the
     // service's network.
-    if (url !== current?.configuration.push?.url && caller.permissions.has('admin'))
+    if (url !== present?.url && caller.permissions.has('admin'))
       await refusals.of('/push/url', () => checkPushUrl(this.guard, caller, url));
     await refusals.of('/deadLetter', () => checkForwarding(name, given, queues, caller));
     await refusals.of('/retention', () => checkRetention(current, given));

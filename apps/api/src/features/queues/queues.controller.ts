@@ -50,8 +50,8 @@ export class QueuesController {
   }
 
   @Serves(routes.getQueue)
-  async get({ params, reply }: Call<typeof routes.getQueue>) {
-    const queue = await this.queues.get(params.queue);
+  async get({ params, reply, caller }: Call<typeof routes.getQueue>) {
+    const queue = await this.queues.get(params.queue, caller);
     reply.header('etag', entityTagOf(queue.version));
     return queue;
   }

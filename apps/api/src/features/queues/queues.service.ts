@@ -32,6 +32,7 @@ import {
 } from '../../shared/caller.js';
 import { Cursors, queueNameValue } from '../../shared/cursor.js';
 import { Keyring } from '../../shared/keyring.js';
+import { withPushFor, withStoredPath } from '../../shared/shown-push.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/access/audit-log.js';
@@ -114,7 +115,7 @@ export class QueuesService {
       return { record: await this.store(sql, { name, queues, given, audit }), isNew: current === null };
     });
     this.notifyOfPush(record);
-    return { queue: await this.toChangedResponse(record), isNew };
+    return { queue: await this.toChangedResponse(record, audit.caller), isNew };
   }
 
   /** Changes a part of a configuration. Throws `queue_not_found`, `precondition_failed`, `validation_failed`, `conflict`. */
@@ -133,7 +134,7 @@ export class QueuesService {
       return await this.store(sql, { name, queues, given, patch, audit });
     });
     this.notifyOfPush(record);
-    return await this.toChangedResponse(record);
+    return await this.toChangedResponse(record, audit.caller);
   }
 
   /** Creates a queue, or changes it if a declared setting differs. Throws the errors of {@link put}, and `forbidden`. */
@@ -149,7 +150,8 @@ export class QueuesService {
         ? mergeConfiguration(current?.configuration ?? {}, patch)
         : validate(queueConfiguration, declared);
       const push = await maskedPush(sql, this.keyring, { current, given, caller: audit.caller });
-      return { given, result: compareQueue(current?.configuration, { ...given, push }) };
+      const shown = current === null ? undefined : withPushFor(audit.caller, current.configuration);
+      return { given, result: compareQueue(shown, { ...given, push }) };
     };
     if (dryRun === true)
       return (await this.database.read(async (sql) => await compare(sql, await findQueue(sql, name)))).result;
@@ -192,9 +194,9 @@ export class QueuesService {
    * longer allowed would block changes to all other settings.
    */
   private async checkNewUrl(name: string, url: unknown, caller: Caller): Promise<void> {
-    if (url === undefined) return;
-    const current = await this.database.read((sql) => findQueue(sql, name));
-    if (url !== current?.configuration.push?.url) await checkPushUrl(this.guard, caller, url);
+    if (typeof url !== 'string') return;
+    const present = (await this.database.read((sql) => findQueue(sql, name)))?.configuration.push ?? null;
+    if (withStoredPath(url, present) !== present?.url) await checkPushUrl(this.guard, caller, url);
   }
 
   private notifyOfPush({ configuration }: QueueRecord): void {
@@ -203,14 +205,17 @@ export class QueuesService {
 
   /** Pauses a queue. After the response, no further task is dequeued from the queue (R14). Throws `queue_not_found`. */
   async pause(name: string, reason: string | null, audit: AuditContext): Promise<Queue> {
-    return await this.toChangedResponse(await this.setPaused(name, { paused: true, reason }, audit));
+    return await this.toChangedResponse(
+      await this.setPaused(name, { paused: true, reason }, audit),
+      audit.caller,
+    );
   }
 
   /** Resumes a queue. Throws `queue_not_found`. */
   async resume(name: string, audit: AuditContext): Promise<Queue> {
     const record = await this.setPaused(name, { paused: false, reason: null }, audit);
     this.notifier.notifyReady(record.id, everyType);
-    return await this.toChangedResponse(record);
+    return await this.toChangedResponse(record, audit.caller);
   }
 
   private setPaused(
@@ -243,7 +248,7 @@ export class QueuesService {
       return queue;
     });
     this.notifier.notifyReady(record.id, everyType);
-    return await this.toChangedResponse(record);
+    return await this.toChangedResponse(record, audit.caller);
   }
 
   /** Deletes a queue without live or dead tasks. Throws `queue_not_found`, `queue_not_empty`, `conflict`. */
@@ -274,14 +279,14 @@ export class QueuesService {
    * Returns a queue with its counts, its limit usage, and the task types that no worker requests. Throws
    * `queue_not_found`.
    */
-  async get(name: string): Promise<QueueDetail> {
+  async get(name: string, caller: Caller): Promise<QueueDetail> {
     const { record, ...details } = await this.database.read(async (sql) => {
       const found = await findQueue(sql, name);
       if (found === null) throw queueNotFound(name);
       const usage = isLimited(found) ? { limitUsage: await readLimitUsage(sql, found) } : {};
       return { record: found, unhandledTypes: await findTypesWithoutWorker(sql, found), ...usage };
     });
-    return { ...(await this.toResponse(record)), ...details };
+    return { ...(await this.toResponse(record, caller)), ...details };
   }
 
   /** Returns a page of the queues that the caller may access, sorted by name. */
@@ -294,7 +299,7 @@ export class QueuesService {
     const breakers = await this.breakersOf(visible.slice(0, query.limit));
     return page.of(
       visible,
-      (queue) => toQueueResponse(queue, counts.get(queue.id), breakers.get(queue.id)),
+      (queue) => withPushFor(caller, toQueueResponse(queue, counts.get(queue.id), breakers.get(queue.id))),
       ({ name }) => [name],
     );
   }
@@ -315,16 +320,16 @@ export class QueuesService {
   }
 
   /** The counts are read after the commit, so their failure must not look like a refusal of the change. */
-  private toChangedResponse(record: QueueRecord): Promise<Queue> {
-    return this.toResponse(record).catch((error: unknown) => {
+  private toChangedResponse(record: QueueRecord, caller: Caller): Promise<Queue> {
+    return this.toResponse(record, caller).catch((error: unknown) => {
       throw new UnknownOutcome(error, 'The queue could not be read after the change');
     });
   }
 
-  private async toResponse(record: QueueRecord): Promise<Queue> {
+  private async toResponse(record: QueueRecord, caller: Caller): Promise<Queue> {
     const counts = await this.counts.count([record.id]);
     const breakers = await this.breakersOf([record]);
-    return toQueueResponse(record, counts.get(record.id), breakers.get(record.id));
+    return withPushFor(caller, toQueueResponse(record, counts.get(record.id), breakers.get(record.id)));
   }
 
   private async breakersOf(queues: readonly QueueRecord[]): Promise<ReadonlyMap<number, BreakerNow>> {

@@ -219,6 +219,47 @@ describe('The secrets of a push', () => {
     expect(JSON.stringify([task, audit.body])).not.toContain(token);
   });
 
+  it('include a hexadecimal token, which only an admin reads, and which is kept if sent back', async () => {
+    const token = '9f86d081884c7d659a2feaa0c55ad015';
+    const { queue, url, deliveries } = await makePush(({ response }) => {
+      response.statusCode = deliveries.length === 1 ? 500 : 200;
+      response.end(`"I am ${token}"`);
+    });
+    const [whole, masked] = [`${url}/${token}/in`, `${url}/${hiddenValue}/in`];
+    expect((await patch(queue, { push: { url: whole } })).body.push.url).toBe(whole);
+    const call = await callerForQueues(spool, [queue], ['read', 'operate']);
+    const path = `/v1/queues/${queue}`;
+    const compare = (push) => call('PUT', `${path}/declaration?dryRun=true`, { push });
+    const { push } = (await call('GET', path)).body;
+    expect(push.url).toBe(masked);
+    for (const same of [masked, whole]) expect((await compare({ url: same })).body.outcome).toBe('unchanged');
+    const responses = [
+      await call('GET', '/v1/queues?limit=200'),
+      await call('POST', `${path}/pause`, {}),
+      await call('POST', `${path}/resume`, {}),
+      await call('GET', `/v1/activity?queue=${queue}`),
+      await compare(null),
+      await compare({ url: `${url}/other` }),
+      await compare({ url: `${masked}?a=b` }),
+    ];
+    for (const { body } of responses) {
+      expect(JSON.stringify(body)).toContain(masked);
+      expect(JSON.stringify(body)).not.toContain(token);
+    }
+    expect((await call('POST', `${path}/check`, { configuration: { push } })).body.issues).toEqual([]);
+
+    expect((await spool.call('PUT', `${path}/declaration`, { push })).body.outcome).toBe('unchanged');
+    await here.putQueue(queue, { backoff: noBackoff, push });
+    await here.putQueue(queue, { backoff: noBackoff, push: { ...push, headers: { Key: 'added' } } });
+    for (const other of [`${url}/${hiddenValue}/out`, masked.replace('127.0.0.1', 'localhost')])
+      expect((await patch(queue, { push: { url: other } })).status).toBe(400);
+    const { id } = await here.enqueue(queue);
+    const { result, ...task } = await untilState(id, 'COMPLETED');
+    expect(deliveries.map((one) => one.path)).toEqual([`/tasks/${token}/in`, `/tasks/${token}/in`]);
+    expect(result).toBe(`I am ${token}`);
+    expect(JSON.stringify(task)).toContain('I am (hidden)');
+  });
+
   it('never go to another origin', async () => {
     const [{ queue, sent }, other] = [await withSecrets(), await makePush()];
     const { status, body } = await patch(queue, { push: { url: `${other.url}?${hiddenValue}` } });

@@ -58,8 +58,16 @@ describe('The text of an error', () => {
       expect(textWithoutSecrets(masked.replaceAll('***', secret))).toBe(masked);
   });
 
+  it.each(['9f86d081884c7d659a2feaa0', 'k3jx9q0z7bm2w8vt5nc1'])(
+    'loses %s in the tokens of a path',
+    (secret) =>
+      expect(textWithoutSecrets(`https://h/${secret}.json, GET /a/${secret}/b`)).toBe(
+        'https://h/***.json, GET /a/***/b',
+      ),
+  );
+
   it.each([
-    'https://h/orders/550e8400-e29b-41d4-a716-446655440000/01ARZ3NDEKTSV4RRFFQ69G5FAV',
+    'https://h/orders/550e8400-e29b-41d4-a716-446655440000/123456789012345678901234',
     `https://h/v2/DescribeReservedInstances/${token.slice(0, 19)}`,
     `https://h/x failed in request ${token}`,
     `    at run (file:///app/${token}/a.mjs:10:5)`,
