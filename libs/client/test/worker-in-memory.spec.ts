@@ -266,3 +266,14 @@ describe('A Spool in memory', () => {
     expect(Date.parse(leaseExpiresAt) - memory.now.getTime()).toBe(600_000);
   });
 });
+
+describe('A worker without a queue', () => {
+  it.each([undefined, null, '', '..'])(
+    'refuses to start with %j',
+    async (queue) => {
+      const worker = makeWorker(() => 1, { queue, waitForQueue: true });
+      await expect(worker.start()).rejects.toThrow('"queue" must be the name of a queue');
+    },
+    2_000,
+  );
+});

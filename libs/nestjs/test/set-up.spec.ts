@@ -170,6 +170,18 @@ describe('The option outbox', () => {
 });
 
 describe('The start', () => {
+  it.each([undefined, ''])(
+    'fails if the queue of a processor is %j',
+    async (queue) => {
+      @Processor(queue)
+      class Nameless extends Reporter {}
+      await expect(start({ client: new MemorySpool().client }, [Nameless])).rejects.toThrow(
+        '"queue" must be the name of a queue',
+      );
+    },
+    5_000,
+  );
+
   const { client } = new MemorySpool({ queues: { reports: {} } });
   const startWith = async (module: object) =>
     (running = await NestFactory.createApplicationContext(

@@ -1,6 +1,7 @@
 import { captureContext, captureContextWithoutSpan, type InContext } from '../async-context.js';
 import { duration } from '../durations.js';
 import { SpoolProblem } from '../errors.js';
+import { isDotSegment } from '../transport.js';
 import { Backoff } from './backoff.js';
 import { BlockedTasks } from './blocked-tasks.js';
 import { Cancels } from './cancels.js';
@@ -221,6 +222,7 @@ export class Worker {
    *
    * @throws {SpoolProblem} If the API key, its scope or the queue is wrong. The worker then stops. If nothing
    *   awaits the start, the worker emits an `error` event and tries again instead.
+   * @throws {RangeError} If `queue` is missing or empty.
    * @throws {Error} If the worker has been stopped.
    * @see `docs/guides/workers.md#start-and-stop`
    */
@@ -228,6 +230,12 @@ export class Worker {
     if (this.#stopping !== null)
       throw new Error('This worker was stopped and cannot start again: create a new one.');
     if (this.#isStarted) return this.#startup.ended;
+    // The constructor does not check this, because a process that never starts its worker may lack the setting.
+    const { queue } = this.#settings;
+    if ((queue ?? '') === '' || isDotSegment(queue))
+      return Promise.reject(
+        new RangeError(`"queue" must be the name of a queue, not ${JSON.stringify(queue)}.`),
+      );
     this.#isStarted = true;
     this.#startup.waitsForSpool = options?.waitForSpool ?? true;
     this.#inContext = captureContext();
