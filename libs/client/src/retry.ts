@@ -14,7 +14,11 @@ export interface RetryOptions {
   readonly maxDelayMs?: number;
   /**
    * Adds a random `Idempotency-Key` to calls that change something, so that the client can retry them without
-   * a second effect. The default is false.
+   * a second effect.
+   *
+   * By default, only a client that sends with `fetch` adds a key, and only to enqueues. That key allows two immediate
+   * retries after a broken connection, because a gateway with HTTP/2 regularly closes connections that are in use.
+   * With `false`, such an enqueue has no key, which saves Spool a row.
    *
    * @see `docs/guides/deduplication.md#repeat-an-enqueue-safely`
    */
@@ -27,6 +31,8 @@ export interface SentCall {
   /** Whether the call is an enqueue in which every task has a dedup key that makes a retry safe. */
   readonly hasDedupKeys: boolean;
   readonly headers: Readonly<Record<string, string>>;
+  /** Whether the call's `Idempotency-Key` comes from {@link withKeyForBreaks}. */
+  readonly isKeyedForBreaks?: boolean;
 }
 
 /** Returns the delay before the next attempt of a failed call, in milliseconds; null for no retry. */
@@ -127,12 +133,23 @@ const isIdempotent = (call: SentCall): boolean =>
   call.route.method === 'GET' ||
   idempotentRoutes.has(call.route) ||
   call.hasDedupKeys ||
-  (call.route.takesIdempotencyKey === true && hasIdempotencyKey(call.headers));
+  (call.route.takesIdempotencyKey === true &&
+    hasIdempotencyKey(call.headers) &&
+    call.isKeyedForBreaks !== true);
 
 /** Adds a random `Idempotency-Key` to a call that accepts one, and is not yet safe to repeat. */
 export const withIdempotencyKey = (call: SentCall): SentCall =>
   call.route.takesIdempotencyKey === true && !isIdempotent(call)
     ? { ...call, headers: { ...call.headers, 'idempotency-key': globalThis.crypto.randomUUID() } }
+    : call;
+
+/**
+ * Adds a key that only allows the repeats of {@link repeatingBreaks}, to an enqueue that is not yet safe to repeat. A
+ * page without HTTPS has no `randomUUID`, and gets no key.
+ */
+export const withKeyForBreaks = (call: SentCall): SentCall =>
+  isEnqueue(call.route) && !isIdempotent(call) && typeof globalThis.crypto?.randomUUID === 'function'
+    ? { ...withIdempotencyKey(call), isKeyedForBreaks: true }
     : call;
 
 const transientStatuses: ReadonlySet<number> = new Set([408, 429, 502, 503, 504]);
@@ -168,6 +185,34 @@ const unconnectedCodes: ReadonlySet<unknown> = new Set([
 export const hadNoEffect = (error: unknown): boolean =>
   isRecord(error) &&
   (error['code'] === 'rate_limited' || unconnectedCodes.has(error['code']) || hadNoEffect(error['cause']));
+
+/** How often {@link repeatingBreaks} may repeat an enqueue. With 0, the enqueue needs no key. */
+export const breakRepeatsOf = (options: RetryOptions | false | undefined): number =>
+  options === false || options?.idempotencyKeys !== undefined ? 0 : Math.min(2, options?.retries ?? 2);
+
+const isBreak = (error: unknown): error is SpoolConnectionError =>
+  error instanceof SpoolConnectionError && !hadNoEffect(error);
+
+/**
+ * Sends a request, and repeats it at once if its connection breaks. `onRepeat` may return false to prevent that. If a
+ * repeat meets an outage, this throws the break, because the later error may say that nothing was stored.
+ */
+export const repeatingBreaks = async (
+  send: () => Promise<unknown>,
+  onRepeat: (error: unknown, failures: number) => boolean,
+): Promise<unknown> => {
+  let earlier: SpoolConnectionError | null = null;
+  for (let failures = 1; ; failures += 1) {
+    try {
+      return await send();
+    } catch (error) {
+      const isInconclusive = hadNoEffect(error) || (error instanceof SpoolProblem && error.status >= 500);
+      if (!isBreak(error)) throw isInconclusive ? (earlier ?? error) : error;
+      if (!onRepeat(error, failures)) throw error;
+      earlier = error;
+    }
+  }
+};
 
 /** Builds a client's retry policy. Throws a RangeError if a delay option is not a valid duration. */
 export const retryPolicyOf = (options: RetryOptions | false | undefined): RetryPolicy => {

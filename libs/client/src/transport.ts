@@ -12,7 +12,7 @@ import type { z } from 'zod';
 import { localProblem, problemFrom, SpoolConnectionError, unexpectedAnswer } from './errors.js';
 import { Deadline } from './deadline.js';
 import { fromDigits, positiveDuration } from './durations.js';
-import { endsPrerendering } from './http/fetch.js';
+import { endsPrerendering, FetchSender } from './http/fetch.js';
 import { senderFor } from './http/platform.js';
 import type { HttpRequest, OpenResponse, Sender } from './http/send.js';
 import { sendableBody, type Input } from './json.js';
@@ -21,15 +21,18 @@ import { guardedLogger } from './logged-errors.js';
 import { silentLogger, warningsTo, type Logger, type Warn } from './logger.js';
 import { resultOf, identitiesIn, type Asked } from './responses.js';
 import {
+  breakRepeatsOf,
   hasDedupKeys,
   hasIdempotencyKey,
   isEnqueue,
+  repeatingBreaks,
   retryPolicyOf,
   type RetryOptions,
   type RetryPolicy,
   type SentCall,
   wait,
   withIdempotencyKey,
+  withKeyForBreaks,
 } from './retry.js';
 
 type QueryValue<Name, Value> = Name extends 'limit' ? number | undefined : Input<Value, Name> | undefined;
@@ -314,6 +317,7 @@ export class Transport {
   readonly #timeoutMs: number;
   readonly #retry: RetryPolicy;
   readonly #generatesKeys: boolean;
+  readonly #breakRepeats: number;
   readonly #headers: SpoolClientOptions['headers'];
   readonly #middleware: readonly CallMiddleware[];
   readonly #logger: Logger;
@@ -328,6 +332,7 @@ export class Transport {
     this.#timeoutMs = positiveDuration('timeoutMs', options.timeoutMs ?? defaultTimeoutMs);
     this.#retry = retryPolicyOf(options.retry);
     this.#generatesKeys = options.retry !== false && options.retry?.idempotencyKeys === true;
+    this.#breakRepeats = this.#sender instanceof FetchSender ? breakRepeatsOf(options.retry) : 0;
     this.#headers = options.headers;
     this.#middleware = options.middleware ?? [];
     this.#logger = guardedLogger(options.logger ?? silentLogger);
@@ -446,11 +451,20 @@ export class Transport {
     const { route } = asked;
     if (text !== null) assertWithinLimit(route, text);
     const given = { route, headers: call.headers, ...retrySafety };
-    const sent = this.#generatesKeys ? withIdempotencyKey(given) : given;
+    const sent = this.#withKey(given);
     const headers = this.#withDefaults(sent.headers, text !== null);
     if (isExact && !asksForExactNumbers(headers)) headers[numbersHeader] = exactNumbers;
     const request = { method: route.method, url: call.url, headers, body: text };
-    return await this.#withRetries(() => this.#send(asked, request, bounds.deadline), sent, bounds);
+    const send = () => this.#send(asked, request, bounds.deadline);
+    if (sent.isKeyedForBreaks !== true) return await this.#withRetries(send, sent, bounds);
+    const onRepeat = (error: unknown, failures: number): boolean =>
+      failures <= this.#breakRepeats && this.#beginsRetry(sent, bounds, { error, failures, delayMs: 0 });
+    return await this.#withRetries(() => repeatingBreaks(send, onRepeat), sent, bounds);
+  }
+
+  #withKey(call: SentCall): SentCall {
+    if (this.#generatesKeys) return withIdempotencyKey(call);
+    return this.#breakRepeats > 0 ? withKeyForBreaks(call) : call;
   }
 
   /** Makes a call with a streamed response and yields its text; rejects as {@link call} does. */
@@ -488,20 +502,30 @@ export class Transport {
     };
   }
 
-  async #withRetries(
-    send: () => Promise<unknown>,
+  /** Returns whether the bounds allow a retry, and logs it if so. */
+  #beginsRetry(
     call: SentCall,
     { deadline, mayRetry }: RetryBounds,
-  ): Promise<unknown> {
+    {
+      error,
+      failures,
+      delayMs,
+    }: { readonly error: unknown; readonly failures: number; readonly delayMs: number },
+  ): boolean {
+    if (!deadline.hasTimeFor(delayMs) || mayRetry?.(error, delayMs) === false) return false;
+    this.#logger.warn({ err: error, route: call.route.path, failures, delayMs }, 'The call is retried.');
+    return true;
+  }
+
+  async #withRetries(send: () => Promise<unknown>, call: SentCall, bounds: RetryBounds): Promise<unknown> {
+    const { deadline } = bounds;
     for (let failures = 1; ; failures += 1) {
       try {
         return await send();
       } catch (error) {
         if (deadline.aborted) throw error;
         const delayMs = this.#retry(call, failures, error);
-        if (delayMs === null || !deadline.hasTimeFor(delayMs) || mayRetry?.(error, delayMs) === false)
-          throw error;
-        this.#logger.warn({ err: error, route: call.route.path, failures, delayMs }, 'The call is retried.');
+        if (delayMs === null || !this.#beginsRetry(call, bounds, { error, failures, delayMs })) throw error;
         await wait(delayMs, deadline.signal);
         deadline.signal.throwIfAborted();
       }

@@ -1,5 +1,11 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { SpoolClient, SpoolConnectionError, SpoolProblem, SpoolTimeoutError } from '../src/index.js';
+import {
+  SpoolClient,
+  type SpoolClientOptions,
+  SpoolConnectionError,
+  SpoolProblem,
+  SpoolTimeoutError,
+} from '../src/index.js';
 import { jitteredDelayMs } from '../src/retry.js';
 import { accept, json, startRecordingServer, type RecordingServer, type Reply } from './recording-server.js';
 
@@ -183,6 +189,65 @@ describe('An enqueue', () => {
     });
     await returning.tasks.enqueue('orders', { payload: 1 });
     expect([attempts, server.requests.length]).toEqual([9, 1]);
+  });
+});
+
+describe('An enqueue with fetch', () => {
+  const enqueue = (options: Partial<SpoolClientOptions> = {}, task = {}) =>
+    client.child({ fetch, ...options }).tasks.enqueue('orders', { payload: 1, ...task });
+  const keys = () => server.requests.map(({ headers }) => headers['idempotency-key']);
+
+  it('is repeated at once with its key after a broken connection', async () => {
+    respondInTurn(hangUp, hangUpHalfway, succeed);
+    await enqueue({ retry: { initialDelayMs: 60_000, maxDelayMs: 60_000 } });
+    expect(keys()).toEqual([expect.any(String), keys()[0], keys()[0]]);
+  });
+
+  it.each([
+    [{}, 3, true],
+    [{ retry: { retries: 1 } }, 2, true],
+    [{ retry: { retries: 0 } }, 1, false],
+    [{ retry: false }, 1, false],
+    [{ retry: { idempotencyKeys: false } }, 1, false],
+  ])('with %j gives up after %i breaks', async (options, requests, hasKey) => {
+    respondInTurn(hangUp);
+    await expect(enqueue(options)).rejects.toBeInstanceOf(SpoolConnectionError);
+    expect(keys().map((key) => key !== undefined)).toEqual(Array.from({ length: requests }, () => hasKey));
+  });
+
+  it('is not repeated after a 503', async () => {
+    respondInTurn(refuse(503), succeed);
+    await expect(enqueue()).rejects.toMatchObject({ status: 503 });
+  });
+
+  it.each([refuse(429, 'rate_limited'), refuse(503)])(
+    'reports the break if its repeat meets an outage',
+    async (reply) => {
+      respondInTurn(hangUp, reply, succeed);
+      await expect(enqueue()).rejects.toBeInstanceOf(SpoolConnectionError);
+    },
+  );
+
+  it('reports a refusal of its repeat', async () => {
+    respondInTurn(hangUp, refuse(404, 'queue_not_found'));
+    await expect(enqueue()).rejects.toMatchObject({ code: 'queue_not_found' });
+  });
+
+  it.each([
+    [{ headers: { 'Idempotency-Key': 'own' } }, {}, 'own'],
+    [{}, { dedupKey: 'a' }, undefined],
+  ])('keeps all its retries with %j and %j', async (options, task, key) => {
+    respondInTurn(hangUp, hangUp, hangUp, refuse(503), succeed);
+    await enqueue(options, task);
+    expect(keys()).toEqual([key, key, key, key, key]);
+  });
+
+  it('is still merged, and its batch has one key', async () => {
+    respondInTurn(succeed, hangUp, succeed);
+    const { tasks } = client.child({ fetch, mergeEnqueues: true });
+    await Promise.all([1, 2, 3].map((payload) => tasks.enqueue('orders', { payload, threadId: 'ann' })));
+    expect(server.requests.map(({ url }) => url.endsWith('/batch'))).toEqual([false, true, true]);
+    expect(keys()).toEqual([expect.any(String), expect.any(String), keys()[1]]);
   });
 });
 
