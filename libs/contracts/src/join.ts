@@ -83,7 +83,7 @@ export const joinRoutes = {
     permission: ['read'],
     summary: 'Get a join with its task counts',
     description: paragraphs(
-      'Spool keeps a closed join for as long as the queue of its batch keeps completed tasks. The results of its tasks follow the retention of their own queues.',
+      'After its final task has ended, Spool keeps a join for as long as the queue of its batch keeps completed tasks. The results of its tasks follow the retention of their own queues.',
     ),
     params: joinParams,
     query: noMembers,

@@ -85,8 +85,8 @@ const copies = [
   `INSERT INTO overrides (queue_id, limit_key, paused_at, paused_until, paused_by, expires_at)
    SELECT t.queue_id, t.id, NOW(3), NOW(3) + INTERVAL t.id - 100 SECOND, 'key:1', NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t`,
   `INSERT INTO task_tags (tag, task_id) SELECT CONCAT('order:', t.id % 5000), t.id FROM tasks t`,
-  `INSERT INTO joins (queue_id, state, wait_for_dead, final_queue_id, final_task, final_payload, created_at, closed_at)
-   SELECT t.queue_id, IF(t.id % 2, 'open', 'closed'), 1, t.queue_id, '{}', '1', NOW(3), IF(t.id % 2, NULL, NOW(3)) FROM tasks t`,
+  `INSERT INTO joins (queue_id, state, wait_for_dead, final_queue_id, final_task, final_payload, created_at, closed_at, kept_from)
+   SELECT t.queue_id, IF(t.id % 2, 'open', 'closed'), 1, t.queue_id, '{}', '1', NOW(3), IF(t.id % 2, NULL, NOW(3)), IF(t.id % 4, NULL, NOW(3)) FROM tasks t`,
   'INSERT INTO join_counts SELECT t.id, 0, 1, 0, 0, 0, 0, 0 FROM tasks t',
   'INSERT INTO deleted_tasks SELECT t.id, t.queue_id, NOW(3) FROM tasks t',
   'INSERT INTO join_tasks SELECT t.id % 100, t.id FROM tasks t',

@@ -70,9 +70,22 @@ describe('The guides on programming', () => {
         ],
       },
       'joins.md': {
+        given: `const loadCustomers = async ({ after, limit }: { after: number; limit: number }) =>
+            Array.from({ length: 510 }, (_, index) => ({ id: index + 1 })).slice(after, after + limit);
+          const sendStatement = (_customer: unknown) => null;
+          const countsAtEnd = async ({ join }: { join: { id: string } }): Promise<unknown> => {
+            const { taskId } = await spool.joins.get(join.id);
+            if (taskId !== undefined) return (await spool.tasks.waitFor(taskId)).result;
+            await new Promise((resolve) => setTimeout(resolve, 100));
+            return await countsAtEnd({ join });
+          };`,
         check: [
-          '[summary, await spool.joins.get(join.id)]',
-          ['Sent 500 invoices of March', { state: 'closed' }],
+          `[
+            summary,
+            await spool.joins.get(join.id),
+            await Promise.all([await startStatements(), await startStatements()].map(countsAtEnd)),
+          ]`,
+          ['Sent 500 invoices of March', { state: 'closed' }, [{ completed: 512 }, { completed: 512 }]],
         ],
       },
       'order-and-holds.md': {

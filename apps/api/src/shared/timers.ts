@@ -44,6 +44,8 @@ export const times = {
   recheckRoundMs: 1_000,
   /** If the shared check for work takes the database longer than this, each job looks for its work by itself for a while. */
   workCheckMs: 10,
+  /** How often retention checks whether a join that keeps completed tasks has been deleted. */
+  keptJoinsMs: 60_000,
 };
 
 export type CancelTimer = () => void;

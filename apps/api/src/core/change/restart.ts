@@ -19,6 +19,7 @@ import {
   returnToDead,
 } from '../../store/tasks/finished-tasks.js';
 import { readFirstTokens } from '../../store/dead-tasks/first-runs.js';
+import { lockJoinsOfFinalTasks, noteReturns } from '../../store/joins/final-tasks.js';
 import { keepJoinsOpen } from '../../store/joins/joins.js';
 import { type CoveredTask, storeUndone } from '../../store/operations/operation-tasks.js';
 import { lockQueuesShared, type QueueRecord } from '../../store/queues/queues.js';
@@ -53,6 +54,7 @@ export const lockForRestart = async (sql: Sql, ids: readonly string[]): Promise<
   const dead = new Map<string, RestartableTask>();
   for (const [id, task] of locked) dead.set(id, { firstToken: firstTokens.get(id) ?? null, ...task });
   // Lock the joins now: they come before threads in the lock order, and the caller may lock threads next.
+  lockJoinsOfFinalTasks(sql, [...dead.values()]);
   await keepJoinsOpen(sql, [...dead.values()]);
   return { dead, queues };
 };
@@ -118,6 +120,10 @@ export const restartDead = async (
   }));
   const ids = await insertCopies(transaction, copies, readDeadPayloads);
   passMarks(sql, dead, placement, ids);
+  noteReturns(
+    sql,
+    dead.map(({ id, endedJoin }, index) => ({ id, endedJoin, newId: ids[index] ?? '' })),
+  );
   await joinThreads(transaction, placement, knownIds(ids));
   const restarted = copies.map(({ sourceId: id, scheduledAtMs }, index) => ({
     id,
@@ -236,6 +242,11 @@ export const undoRestarts = async (
 ): Promise<number> => {
   const { sql, counters } = transaction;
   const restarted = covered.flatMap(({ newId, ...task }) => (newId === null ? [] : { ...task, newId }));
+  const originals = await readFinished(
+    sql,
+    restarted.map(({ taskId }) => taskId),
+  );
+  lockJoinsOfFinalTasks(sql, [...originals.values()]);
   const locked = await loadLockedTasks(
     transaction,
     restarted.map(({ newId }) => newId),
@@ -265,6 +276,14 @@ export const undoRestarts = async (
     returning.map(({ taskId }) => taskId),
   );
   storeUndone(sql, returning);
+  noteReturns(
+    sql,
+    returning.map(({ taskId, newId }) => ({
+      id: newId,
+      newId: taskId,
+      endedJoin: originals.get(taskId)?.endedJoin ?? null,
+    })),
+  );
   const members = returning.map(({ taskId, threadId }) => ({ id: taskId, threadId }));
   deleteTaskEvents(sql, memberIdsOf(members), 'restarted');
   for (const task of returning.flatMap(({ newId }) => locked.tasks.get(newId) ?? [])) {

@@ -8,6 +8,7 @@ import {
   lockFinished,
   readCancelled,
 } from '../../store/tasks/finished-tasks.js';
+import { lockJoinsOfFinalTasks, noteReturns } from '../../store/joins/final-tasks.js';
 import { keepJoinsOpen } from '../../store/joins/joins.js';
 import { lockQueuesShared } from '../../store/queues/queues.js';
 import { deleteTaskEvents, memberIdsOf } from '../../store/threads/task-events.js';
@@ -88,6 +89,11 @@ const insertAsWaiting = async (
   const queues = await lockQueuesShared(
     sql,
     cancelled.map(({ queueId }) => queueId),
+  );
+  lockJoinsOfFinalTasks(sql, cancelled);
+  noteReturns(
+    sql,
+    cancelled.map((task) => ({ newId: task.id, ...task })),
   );
   const openJoins = await keepJoinsOpen(sql, cancelled);
   const tasks = cancelled.flatMap(({ id, queueId, threadId, joinId }) => {

@@ -6,8 +6,9 @@ import { JoinsController } from './joins.controller.js';
 import { JoinsService } from './joins.service.js';
 import { PruneJoins } from './prune-joins.job.js';
 import { RecountJoins } from './recount-joins.job.js';
+import { WatchFinalTasks } from './watch-final-tasks.job.js';
 
-export const joinsJobs = [CloseJoins, PruneJoins, RecountJoins];
+export const joinsJobs = [CloseJoins, PruneJoins, RecountJoins, WatchFinalTasks];
 
 /**
  * Runs a final task when a group of tasks has ended. The group includes the tasks' follow-ups, which are tasks that are
@@ -22,7 +23,7 @@ export const joinsJobs = [CloseJoins, PruneJoins, RecountJoins];
  * into shards, and the transaction uses the same shard as for the queue's counters. A job closes a join whose counts
  * show that its work is done (`features/joins/close-joins.job.ts`). The job reads them under the lock of the join's row.
  * Restarting or restoring a task takes the same lock. Retention keeps a join's completed tasks
- * (`features/retention/kept-tasks.ts`).
+ * (`features/retention/kept-tasks.ts`) until its final task has ended (`features/joins/watch-final-tasks.job.ts`).
  *
  * `features/tasks/chain-reader.ts` reads a task's chain of follow-ups from the links in the task rows, one level at a
  * time.

@@ -18,7 +18,7 @@ import type { RowSet } from '../../store/sql/row-sets.js';
 const joinsPerTransaction = 100;
 const rowsPerTransaction = 1_000;
 
-/** Deletes closed joins. A closed join is kept for as long as its queue keeps completed tasks. */
+/** Deletes closed joins. After the end of its final task, a join stays for as long as its queue keeps completed tasks. */
 @Injectable()
 export class PruneJoins implements Job {
   readonly name = 'prune-joins';
@@ -54,8 +54,8 @@ export class PruneJoins implements Job {
 /** Deletes the joins' task lists, up to `rowsPerTransaction` rows. A join itself is deleted once its list is empty. */
 const pruneSome = async (sql: Sql, queueId: number, joins: readonly ClosedJoin[]): Promise<void> => {
   let rowsLeft = rowsPerTransaction;
-  for (const { id, closedAtMs } of joins) {
-    if (closedAtMs !== null) await storeJoinEnd(sql, { id, queueId, closedAtMs }, rowsLeft);
+  for (const { id, endMs } of joins) {
+    if (endMs !== null) await storeJoinEnd(sql, { id, queueId, endMs }, rowsLeft);
     rowsLeft -= await deleteJoinTasks(sql, id, rowsLeft);
     if (rowsLeft === 0) return;
     removeJoin(sql, id);

@@ -1,5 +1,6 @@
 import { batchesWithin } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
+import { times } from '../../shared/timers.js';
 import {
   firstPosition,
   type JoinedTask,
@@ -45,6 +46,7 @@ export class KeptTasks {
   private readonly joins = new Map<string, PassedJoin>();
   private restsUntilMs = 0;
   private readonly sinceMs = performance.now();
+  private allReadAtMs = this.sinceMs;
 
   /** Whether nothing is left to remember, or it is time to start over. */
   get isSpent(): boolean {
@@ -72,7 +74,11 @@ export class KeptTasks {
   async rewind(sql: Sql, { beforeMs, nowMs }: Deadline): Promise<void> {
     if (performance.now() < this.restsUntilMs) return;
     const isDue = ([, { endMs }]: readonly [string, PassedJoin]): boolean => endMs < beforeMs;
-    for (const due of batchesWithin([...this.joins].filter(isDue), tasksPerRead, () => 1)) {
+    // A join can be deleted long before it is due, so all joins are read from time to time.
+    const readsAll = performance.now() >= this.allReadAtMs + times.keptJoinsMs;
+    if (readsAll) this.allReadAtMs = performance.now();
+    const toRead = [...this.joins].filter((join) => readsAll || isDue(join));
+    for (const due of batchesWithin(toRead, tasksPerRead, () => 1)) {
       const ends = await readJoinEnds(
         sql,
         due.map(([id]) => id),

@@ -68,10 +68,10 @@ const selectWaiting = `
 export const fromJoins = 'FROM joins';
 const selectQueuesOfJoins = `SELECT /* scan: one entry per queue */ DISTINCT queue_id ${fromJoins}`;
 const selectClosedBefore = `
-  SELECT id FROM joins FORCE INDEX (joins_by_end)
-  WHERE queue_id = ? AND closed_at < ? ORDER BY closed_at LIMIT ?`;
+  SELECT id FROM joins FORCE INDEX (joins_by_retention)
+  WHERE queue_id = ? AND kept_from < ? ORDER BY kept_from LIMIT ?`;
 const selectClosedById =
-  'SELECT id, state, closed_at FROM joins FORCE INDEX (PRIMARY) WHERE id IN (?) AND closed_at IS NOT NULL';
+  'SELECT id, state, kept_from FROM joins FORCE INDEX (PRIMARY) WHERE id IN (?) AND kept_from < ?';
 const deleteById = 'DELETE FROM joins WHERE id = ?';
 
 /** The condition for a dead task `d` that an open join waits for (J3). */
@@ -187,10 +187,10 @@ export const listJoins = async (
 export const findQueuesWithJoins = async (sql: Sql): Promise<number[]> =>
   (await sql.rows<{ queue_id: number }>(selectQueuesOfJoins)).map((row) => row.queue_id);
 
-/** A join whose tasks have all ended. `closedAtMs` is null if it was deleted before that. */
+/** A join whose retention has ended. `endMs` is the end of its final task, or null if the join was deleted. */
 export interface ClosedJoin {
   readonly id: string;
-  readonly closedAtMs: number | null;
+  readonly endMs: number | null;
 }
 
 export const lockClosedJoins = async (
@@ -199,15 +199,15 @@ export const lockClosedJoins = async (
   beforeMs: number,
   limit: number,
 ): Promise<ClosedJoin[]> => {
-  const rows = await lockOldest<{ readonly id: string }, Pick<JoinRow, 'id' | 'state' | 'closed_at'>>(
+  const rows = await lockOldest<{ readonly id: string }, Pick<JoinRow, 'id' | 'state'> & { kept_from: Date }>(
     sql,
     [selectClosedBefore, [queueId, new Date(beforeMs)]],
-    byIds(selectClosedById),
+    byIds(selectClosedById, new Date(beforeMs)),
     limit,
   );
   return rows.map((row) => ({
     id: row.id,
-    closedAtMs: row.state === 'closed' ? msOrNull(row.closed_at) : null,
+    endMs: row.state === 'closed' ? row.kept_from.getTime() : null,
   }));
 };
 

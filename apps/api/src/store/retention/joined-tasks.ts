@@ -1,4 +1,4 @@
-/** Reads when the joins of completed tasks ended, because their retention counts from then (J5). */
+/** Reads when the joins of completed tasks ended, which a join does with its final task. Their retention counts from then (J5). */
 import type { Sql } from '../../database/pipelined-session.js';
 import { idValues } from '../sql/key-lists.js';
 import { byIds, lockOldest } from '../sql/pruning.js';
@@ -22,7 +22,7 @@ export interface CompletedRange {
 
 export interface JoinedTask extends Position, RemovedTask {
   readonly joinId: string | null;
-  /** When the task's join closed. Infinity while it is open, and 0 if the task has no join or the join was deleted. */
+  /** When the task's join ended. Infinity before that, and 0 if the task has no join or the join was deleted. */
   readonly joinEndMs: number;
 }
 
@@ -38,18 +38,18 @@ const inRange = `
   WHERE queue_id = ? AND state = ${finishedState.COMPLETED} AND (finished_at > ? OR finished_at = ? AND id > ?)
     AND finished_at < ? ORDER BY finished_at, id LIMIT ?`;
 const selectById = `SELECT ${columns} FROM finished_tasks FORCE INDEX (PRIMARY) WHERE id IN (?)`;
-const selectEnds = `SELECT id, closed_at FROM joins FORCE INDEX (PRIMARY) WHERE id IN (?) AND state <> 'deleted'`;
+const selectEnds = `SELECT id, kept_from FROM joins FORCE INDEX (PRIMARY) WHERE id IN (?) AND state <> 'deleted'`;
 
 const valuesOf = ({ queueId, after, beforeMs }: CompletedRange): unknown[] => {
   const from = new Date(after.finishedAtMs);
   return [queueId, from, from, BigInt(after.id), new Date(beforeMs)];
 };
 
-/** Maps join ids to the times at which the joins closed, or to Infinity. Deleted and pruned joins are absent. */
+/** Maps join ids to the times at which the joins ended, or to Infinity. Deleted and pruned joins are absent. */
 export const readJoinEnds = async (sql: Sql, ids: readonly string[]): Promise<Map<string, number>> => {
   if (ids.length === 0) return new Map();
-  const rows = await sql.rows<{ id: string; closed_at: Date | null }>(selectEnds, [idValues(ids)]);
-  return new Map(rows.map(({ id, closed_at: closedAt }) => [id, closedAt?.getTime() ?? Infinity]));
+  const rows = await sql.rows<{ id: string; kept_from: Date | null }>(selectEnds, [idValues(ids)]);
+  return new Map(rows.map(({ id, kept_from: endedAt }) => [id, endedAt?.getTime() ?? Infinity]));
 };
 
 const withJoinEnds = async (sql: Sql, rows: readonly TaskRow[]): Promise<JoinedTask[]> => {
@@ -98,9 +98,9 @@ const updateJoinEnd = 'UPDATE finished_tasks FORCE INDEX (PRIMARY) SET join_clos
  */
 export const storeJoinEnd = async (
   sql: Sql,
-  { id, queueId, closedAtMs }: { readonly id: string; readonly queueId: number; readonly closedAtMs: number },
+  { id, queueId, endMs }: { readonly id: string; readonly queueId: number; readonly endMs: number },
   limit: number,
 ): Promise<void> => {
   const rows = await sql.rows<{ id: string }>(selectInOtherQueues, [BigInt(id), limit, queueId]);
-  if (rows.length > 0) sql.defer(updateJoinEnd, [new Date(closedAtMs), idValues(rows.map((row) => row.id))]);
+  if (rows.length > 0) sql.defer(updateJoinEnd, [new Date(endMs), idValues(rows.map((row) => row.id))]);
 };

@@ -84,7 +84,7 @@ const copyDeadToFinished = `
   STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id`;
 const joinById = `${idTable} j STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id`;
 const selectFinishedById = `
-  SELECT f.id, f.queue_id, f.thread_id, f.state, f.settled_token, f.successor_id, f.error_type, f.tags, f.payload_bytes, f.superseded_by FROM ${joinById}`;
+  SELECT f.id, f.queue_id, f.thread_id, f.state, f.settled_token, f.successor_id, f.error_type, f.tags, f.payload_bytes, f.superseded_by, f.ended_join FROM ${joinById}`;
 const lockFinishedById = `${selectFinishedById} FOR UPDATE`;
 const copyFinishedToDead = `
   INSERT INTO dead_tasks (id, ${carriedInto}, died_at, error_type, error_message, error_group, settled_token, superseded_by)
@@ -107,6 +107,7 @@ export interface FinishedRecord extends RemovedTask {
   readonly successorId: string | null;
   readonly errorType: string | null;
   readonly supersededBy: string | null;
+  readonly endedJoin: string | null;
 }
 
 interface FinishedRow {
@@ -120,6 +121,7 @@ interface FinishedRow {
   tags: string | null;
   payload_bytes: number;
   superseded_by: string | null;
+  ended_join: string | null;
 }
 
 const byId = (rows: readonly FinishedRow[]): Map<string, FinishedRecord> =>
@@ -137,6 +139,7 @@ const byId = (rows: readonly FinishedRow[]): Map<string, FinishedRecord> =>
         tags: row.tags,
         payloadBytes: row.payload_bytes,
         supersededBy: row.superseded_by,
+        endedJoin: row.ended_join,
       },
     ]),
   );
@@ -251,6 +254,7 @@ export interface CancelledTask {
   /** Whether the task was pinned: first in its thread regardless of its scheduled time (R23, R24). */
   readonly wasPinned: boolean;
   readonly joinId: string | null;
+  readonly endedJoin: string | null;
   readonly isSuperseded: boolean;
 }
 
@@ -264,7 +268,7 @@ const copyLiveToCancelled = `
   FROM ${rowTable({ id: 'BIGINT', token: 'BIGINT' })} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 const joinCancelled = `
   STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id WHERE f.state = ${finishedState.CANCELLED}`;
-const selectCancelled = `SELECT f.id, f.queue_id, f.thread_id, f.pinned, f.join_id, f.superseded_by FROM ${idTable} j ${joinCancelled}`;
+const selectCancelled = `SELECT f.id, f.queue_id, f.thread_id, f.pinned, f.join_id, f.ended_join, f.superseded_by FROM ${idTable} j ${joinCancelled}`;
 const changedByRestore: Readonly<Record<string, string>> = {
   thread_key: 'UNHEX(j.hex)',
   join_id: 'j.joined',
@@ -298,6 +302,7 @@ export const readCancelled = async (sql: Sql, ids: readonly string[]): Promise<C
     thread_id: Buffer | null;
     pinned: number;
     join_id: string | null;
+    ended_join: string | null;
     superseded_by: string | null;
   }>(selectCancelled, [idList(ids)]);
   return rows.map((row) => ({
@@ -306,6 +311,7 @@ export const readCancelled = async (sql: Sql, ids: readonly string[]): Promise<C
     threadId: textOrNull(row.thread_id),
     wasPinned: row.pinned === 1,
     joinId: row.join_id,
+    endedJoin: row.ended_join,
     isSuperseded: row.superseded_by !== null,
   }));
 };

@@ -154,7 +154,7 @@ describe('A queue does not wait for the backlog of another', () => {
   it('in the pruning of joins', async () => {
     const queues = await endJoins(101);
     await run(CloseJoins);
-    await byHand(spool, "UPDATE joins SET closed_at = '2020-01-01'");
+    await byHand(spool, "UPDATE joins SET kept_from = '2020-01-01'");
     await expectSmallFirst(PruneJoins, 'joins WHERE TRUE', queues);
   });
 

@@ -108,7 +108,7 @@ describe('Three replicas share a backlog', () => {
       await spool.call('POST', `/v1/queues/${queue}/tasks/batch`, body);
     await workOff(here, queue);
     const closing = await transactionsOf(CloseJoins, 'joins WHERE closed_at IS NULL');
-    await byHand(spool, "UPDATE joins SET closed_at = '2020-01-01'");
+    await byHand(spool, "UPDATE joins SET kept_from = '2020-01-01'");
     expect(await transactionsOf(PruneJoins, 'joins')).toBeLessThanOrEqual(count / 100 + 4);
     expect(closing).toBeLessThanOrEqual(1.5 * count);
   });

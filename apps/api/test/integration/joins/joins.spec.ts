@@ -11,6 +11,7 @@ import { withoutRecording } from '@spool/test-bed/support/statement-recorder.js'
 import { idsOf, okOf, parseResponse, repeat, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
 import { CloseJoins } from '../../../src/features/joins/close-joins.job.js';
 import { PruneJoins } from '../../../src/features/joins/prune-joins.job.js';
+import { WatchFinalTasks } from '../../../src/features/joins/watch-final-tasks.job.js';
 import { RecountJoins } from '../../../src/features/joins/recount-joins.job.js';
 import { problemReadsOf } from '../../support/problem-reads.js';
 
@@ -18,7 +19,7 @@ const { spool, sibling, here, elsewhere } = setUpReplicas();
 
 // A test's own run of the job would skip a join that a run in the background has locked.
 beforeAll(async () => {
-  for (const { application } of [spool, sibling]) await stopJobs(application, PruneJoins);
+  for (const { application } of [spool, sibling]) await stopJobs(application, PruneJoins, WatchFinalTasks);
 });
 const operations = new OperationCalls(spool.call);
 const { problemsOf } = problemReadsOf(spool);
@@ -167,10 +168,12 @@ describe('A join', () => {
     expect((await spool.call('DELETE', `/v1/queues/${mail}`)).status).toBe(204);
   });
 
-  it('that is closed cannot be deleted, and is kept as long as completed tasks', async () => {
-    const { queue, id } = await makeJoin(1);
+  it('that is closed cannot be deleted, and is kept as long as completed tasks after its final task', async () => {
+    const { queue, mail, id } = await makeJoin(1);
     await here.complete([await here.takeOne(queue)]);
     await untilClosed(id);
+    await here.complete([await here.takeOne(mail)]);
+    await spool.application.app.get(WatchFinalTasks).run();
     await spool.application.app.get(PruneJoins).run();
     expect((await spool.call('DELETE', `/v1/joins/${id}`)).body).toMatchObject({ code: 'conflict' });
     await here.putQueue(queue, { retention: { completedMs: 0 } });
