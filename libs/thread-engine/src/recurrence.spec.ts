@@ -4,6 +4,7 @@ import {
   collectDue,
   decideRuns,
   firstTimeAfterChange,
+  isAheadOfClock,
   nextMultiple,
   type Overlap,
   type Recurrence,
@@ -207,6 +208,21 @@ describe('The first time after a change (R16)', () => {
 
   it('is none when the new times have ended', () => {
     expect(firstTimeAfterChange({ before: everyMinute, after: () => null }, 0, minute)).toBeNull();
+  });
+});
+
+describe('A schedule is ahead of the clock (R16)', () => {
+  const untilTen = (afterMs: number) => (afterMs < 10 * minute ? everyMinute(afterMs) : null);
+
+  it.each([
+    ['not when it is late', everyMinute, 0, 10 * minute, false],
+    ['not when the last time that it has passed is five minutes away', everyMinute, 6 * minute, 0, false],
+    ['when that time is further away', everyMinute, 6 * minute, -1, true],
+    ['when it has ended, and its last time is further away', untilTen, null, 4 * minute, true],
+    ['not when it has ended in time', untilTen, null, 10 * minute, false],
+    ['not while it waits for its last time', untilTen, 10 * minute, 9.5 * minute, false],
+  ])('%s', (_, nextTime, undecidedAtMs, nowMs, expected) => {
+    expect(isAheadOfClock(nextTime, undecidedAtMs, nowMs)).toBe(expected);
   });
 });
 

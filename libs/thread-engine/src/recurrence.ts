@@ -123,13 +123,23 @@ export const firstTimeAfterChange = (
   return after(nowMs);
 };
 
+/** A schedule waits for a clock that was set back by up to this time (R16). */
+export const clockToleranceMs = 300_000;
+
+/**
+ * Whether a schedule has passed a time that lies beyond the tolerance, so the clock must have been set back (R16).
+ * `undecidedAtMs` is the first time that it has not passed, or null if it has passed them all.
+ */
+export const isAheadOfClock = (nextTime: NextTime, undecidedAtMs: number | null, nowMs: number): boolean =>
+  (nextTime(nowMs + clockToleranceMs) ?? Infinity) < (undecidedAtMs ?? Infinity);
+
 /** The input for {@link decideRuns}. */
 export interface RunFacts {
   readonly due: DueTimes;
   readonly nowMs: number;
   /** How many of the schedule's last two tasks are live. */
   readonly live: number;
-  /** Whether a run is already recorded for this due time. */
+  /** Whether this due time already has a run that must stay. */
   readonly hasRun: (dueAtMs: number) => boolean;
 }
 

@@ -17,6 +17,7 @@ import { ErrorGroupFolding } from './error-groups.js';
 import { KeyCountsCache } from './key-counts-cache.js';
 import { LeaseGrace } from './lease-grace.js';
 import { ScanPacer } from './scan-pacer.js';
+import { SchedulesAhead } from './schedules/schedules-ahead.js';
 import { CounterShards } from './transaction/counter-shards.js';
 import { Notifier } from './transaction/notifier.js';
 import { QueueStatsRecorder } from './statistics/stats-recorder.js';
@@ -31,6 +32,7 @@ const providers: Provider[] = [
   QueueStatsRecorder,
   RefusedLeases,
   ScanPacer,
+  SchedulesAhead,
   WorkerCalls,
   WorkersSeen,
   {

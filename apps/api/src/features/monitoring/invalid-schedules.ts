@@ -1,7 +1,7 @@
 import { refusalsOfStored } from '@spool/contracts/cron';
 import type { Database } from '../../database/database.js';
 import type { InvalidSchedule } from '../../store/monitoring/problem-facts.js';
-import { readSpecsAfter } from '../../store/schedules/schedules.js';
+import { readTimingsAfter } from '../../store/schedules/schedules.js';
 
 const pageSize = 200;
 /**
@@ -22,9 +22,9 @@ export class InvalidSchedules {
     const found: InvalidSchedule[] = [];
     for (let afterId: number | undefined = 0; afterId !== undefined;) {
       const id: number = afterId;
-      const page = await database.read((sql) => readSpecsAfter(sql, id, pageSize));
-      for (const { name, queueId, updatedAtMs, specs } of page) {
-        const [reason] = refusalsOfStored(specs);
+      const page = await database.read((sql) => readTimingsAfter(sql, id, pageSize));
+      for (const { name, queueId, updatedAtMs, configuration } of page) {
+        const [reason] = refusalsOfStored(configuration.specs);
         if (reason !== undefined) found.push({ name, queueId, updatedAtMs, reason });
       }
       afterId = page[pageSize - 1]?.id;

@@ -76,6 +76,7 @@ const problemsOf = (facts: Partial<ProblemFacts>) =>
     errors: [],
     lateSchedules: [],
     invalidSchedules: [],
+    stoppedSchedules: [],
     operations: [],
     isComplete: true,
     ...facts,

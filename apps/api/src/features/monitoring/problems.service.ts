@@ -4,6 +4,7 @@ import { type HealthProblem, type HealthProblemQuery, type HealthProblems, limit
 import { longWaitMs } from '@spool/thread-engine';
 import { LeaseGrace } from '../../core/lease-grace.js';
 import type { ProblemFactsSource, ThreadFacts } from '../../core/problem-facts-source.js';
+import { SchedulesAhead } from '../../core/schedules/schedules-ahead.js';
 import { QueueStatsRecorder } from '../../core/statistics/stats-recorder.js';
 import { isDatabaseDown, mayBeTooLarge, stallCauses } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
@@ -58,6 +59,7 @@ export class ProblemFactsCache implements ProblemFactsSource {
     private readonly database: Database,
     private readonly recorder: QueueStatsRecorder,
     private readonly grace?: LeaseGrace,
+    private readonly schedulesAhead?: SchedulesAhead,
   ) {}
 
   /** The facts of all queues. Concurrent callers share one read. */
@@ -97,7 +99,8 @@ export class ProblemFactsCache implements ProblemFactsSource {
     });
     const lockedMs = await this.lockedLimits.read(this.database, records, stored.queues);
     const queues = stored.queues.map((queue) => ({ ...queue, limitsLockedMs: lockedMs.get(queue.id) }));
-    const found = { ...stored, queues, leases, invalidSchedules, oldestTransaction };
+    const stoppedSchedules = [...(this.schedulesAhead?.stopped.values() ?? [])];
+    const found = { ...stored, queues, leases, invalidSchedules, stoppedSchedules, oldestTransaction };
     const facts = await this.database.read(async (sql) =>
       withBacklogDetails(sql, await withRootCauses(sql, found)),
     );

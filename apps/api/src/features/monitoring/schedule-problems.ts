@@ -7,21 +7,34 @@ import { inWords } from './problem-words.js';
 const criticalLatenessMs = 5 * minuteMs;
 
 /** Finds late schedules. Skips those outside `queues`, which lists only the queues that the caller may access. */
-export const findLateSchedules: Check = ({ lateSchedules, queues, nowMs }) => {
+export const findLateSchedules: Check = ({ lateSchedules, stoppedSchedules, queues, nowMs }) => {
   const names = new Map(queues.map(({ id, name }) => [id, name]));
-  return lateSchedules.flatMap(({ name, queueId, runAtMs }): HealthProblem[] => {
+  const late = lateSchedules.map(({ name, queueId, runAtMs }) => ({
+    name,
+    queueId,
+    since: isoTime(runAtMs),
+    lateMs: nowMs - runAtMs,
+    message: `Schedule ${name} is ${inWords(nowMs - runAtMs)} late: its task has not been enqueued to ${names.get(queueId)}.`,
+  }));
+  const stopped = stoppedSchedules.map(({ name, queueId, sinceMs, lateMs }) => ({
+    name,
+    queueId,
+    since: isoTime(sinceMs),
+    lateMs,
+    message: `Schedule ${name} leaves out the next ${inWords(lateMs)}, because the database's clock was set back. It says ${isoTime(nowMs)} now. If that is wrong, correct the clock. Otherwise pause and resume the schedule.`,
+  }));
+  return [...late, ...stopped].flatMap(({ name, queueId, since, lateMs, message }): HealthProblem[] => {
     const queue = names.get(queueId);
     if (queue === undefined) return [];
-    const lateMs = nowMs - runAtMs;
     return [
       {
         kind: 'late-schedule',
         severity: lateMs >= criticalLatenessMs ? 'critical' : 'warning',
-        since: isoTime(runAtMs),
+        since,
         queue,
         subject: { type: 'schedule', id: name, scope: null },
         taskId: null,
-        message: `Schedule ${name} is ${inWords(lateMs)} late: its task has not been enqueued to ${queue}.`,
+        message,
         numbers: { lateMs },
       },
     ];

@@ -17,8 +17,7 @@ import { queueNotFound, validationFailed } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAudit } from '../../store/access/audit-log.js';
 import {
-  latestMs,
-  listRuns,
+  readLatestRuns,
   readRunsAt,
   type ScheduleRecord,
   type ScheduleRunRecord,
@@ -26,7 +25,7 @@ import {
 import { readClock } from '../../store/sql/clock.js';
 import { readTaskStates } from '../../store/tasks/task-views.js';
 import { payloadBytesAtOnce, writeBackfill, writeTriggeredRun } from './schedule-runs.js';
-import { nextTimeOf, timesBetween } from './schedule-times.js';
+import { nextTimeOf, timesBetween } from '../../core/schedules/schedule-times.js';
 import { findVisible, lockVisible } from './schedules.service.js';
 
 const purpose = { kind: 'schedule' } as const;
@@ -40,7 +39,7 @@ export class ScheduleRunsService {
     private readonly cursors: Cursors,
   ) {}
 
-  /** A page of a schedule's runs, newest first. Throws `schedule_not_found`. */
+  /** A page of a schedule's latest runs, newest first. Throws `schedule_not_found`. */
   list(
     name: string,
     query: { readonly limit: number; readonly cursor?: string | undefined },
@@ -49,8 +48,10 @@ export class ScheduleRunsService {
     const page = this.cursors.page('schedule-runs', { name, ...query }, [timeValue]);
     return this.database.readSnapshot(async (sql) => {
       const { record } = await findVisible(sql, name, caller);
-      const before = { scheduleId: record.id, dueAtMs: page.after?.[0] ?? latestMs };
-      const runs = await listRuns(sql, before, page.rows);
+      const latest = (await readLatestRuns(sql, [record], limits.scheduleRuns)).get(record.id) ?? [];
+      const runs = latest
+        .filter(({ dueAtMs }) => dueAtMs < (page.after?.[0] ?? Infinity))
+        .slice(0, page.rows);
       const states = await statesOf(sql, runs);
       return page.of(
         runs,

@@ -1,5 +1,6 @@
 import { limits, type RunOutcome } from '@spool/contracts';
 import {
+  clockToleranceMs,
   collectDue,
   type DecidedRun,
   decideRuns,
@@ -16,10 +17,8 @@ import { isoTime } from '../../shared/time.js';
 import { lockQueuesShared, type QueueRecord } from '../../store/queues/queues.js';
 import {
   deleteRunsAt,
-  deleteRunsNumbered,
+  findRunBefore,
   insertRuns,
-  latestMs,
-  listRuns,
   lockDueSchedules,
   readRunsAt,
   readSchedulePayloads,
@@ -31,7 +30,7 @@ import {
 } from '../../store/schedules/schedules.js';
 import { readClock } from '../../store/sql/clock.js';
 import { locateTasks } from '../../store/tasks/tasks.js';
-import { nextTimeOf } from './schedule-times.js';
+import { nextTimeOf } from '../../core/schedules/schedule-times.js';
 
 /** The maximum number of due times (occurrences of schedules) that one transaction handles. */
 const timesAtOnce = 1_000;
@@ -83,7 +82,12 @@ export const runDueSchedules = async (
     ),
     locateTasks(sql, schedules.flatMap(tasksOf)),
   ]);
-  const knownTimes = new Set(known.map(keyOf));
+  // A time comes again after the clock was set back. It is decided anew unless it has a task (R16).
+  const knownTimes = new Set(known.filter(({ taskId }) => taskId !== null).map(keyOf));
+  deleteRunsAt(
+    sql,
+    known.filter(({ taskId }) => taskId === null),
+  );
   const liveIds = new Set(idsOf(live));
   const turns = found.map(({ schedule, due }): ScheduleTurn => {
     const runs = decideRuns(recurrenceOf(schedule), {
@@ -113,7 +117,8 @@ const dueOf = (schedule: ScheduleRecord, nowMs: number, most: number): DueTimes 
 const timesOf = ({ id }: ScheduleRecord, dueAtMs: readonly number[]): ScheduleTime[] =>
   dueAtMs.map((each) => ({ scheduleId: id, dueAtMs: each }));
 
-const tasksOf = ({ lastTaskId, previousTaskId }: ScheduleRecord): string[] =>
+/** The ids of a schedule's last two tasks. */
+export const tasksOf = ({ lastTaskId, previousTaskId }: ScheduleRecord): string[] =>
   [lastTaskId, previousTaskId].filter((id) => id !== null);
 
 const keyOf = ({ scheduleId, dueAtMs }: ScheduleTime): string => `${scheduleId} ${dueAtMs}`;
@@ -149,7 +154,6 @@ const writeTurns = async (
   );
   const records = written.flat();
   insertRuns(sql, records);
-  forgetOldRuns(sql, records);
   return records;
 };
 
@@ -217,25 +221,19 @@ const afterRuns = (schedule: ScheduleRecord, records: readonly ScheduleRunRecord
   };
 };
 
-/** A schedule keeps a fixed number of runs, so each new run deletes the oldest. */
-const forgetOldRuns = (sql: Sql, records: readonly ScheduleRunRecord[]): void =>
-  deleteRunsNumbered(
-    sql,
-    records.flatMap(({ scheduleId, number }) =>
-      number > limits.scheduleRuns ? [{ scheduleId, number: number - limits.scheduleRuns }] : [],
-    ),
-  );
-
 /**
  * Writes a manually triggered run for a locked schedule. Its due time is now, or just after the newest existing run if
- * that is later.
+ * that is later. Runs from before the clock was set back do not count.
  */
 export const writeTriggeredRun = async (
   transaction: TaskTransaction,
   schedule: ScheduleRecord,
   nowMs: number,
 ): Promise<ScheduleRunRecord | undefined> => {
-  const [newest] = await listRuns(transaction.sql, { scheduleId: schedule.id, dueAtMs: latestMs }, 1);
+  const newest = await findRunBefore(transaction.sql, {
+    scheduleId: schedule.id,
+    dueAtMs: nowMs + clockToleranceMs,
+  });
   const freeAtMs = Math.max(nowMs, (newest?.dueAtMs ?? 0) + 1);
   // Avoid the schedule's next due time, which belongs to a regular run.
   const dueAtMs = freeAtMs === schedule.tickAtMs ? freeAtMs + 1 : freeAtMs;

@@ -59,6 +59,7 @@ import {
   listSchedules,
   lockSchedule,
   readLatestRuns,
+  readPayloadOfVersion,
   readSchedulePayloads,
   removeSchedule,
   type SchedulePause,
@@ -72,7 +73,7 @@ import {
 } from '../../store/schedules/schedules.js';
 import { readClock } from '../../store/sql/clock.js';
 import { recurrenceOf, tickOf } from './schedule-runs.js';
-import { nextTimeOf } from './schedule-times.js';
+import { nextTimeOf } from '../../core/schedules/schedule-times.js';
 
 const nameValue = textValue(/^[A-Za-z0-9._-]{1,100}$/);
 const latestRuns = 5;
@@ -104,7 +105,7 @@ export class SchedulesService {
     precondition: Precondition,
     audit: AuditContext,
   ): Promise<{ schedule: Schedule; isNew: boolean }> {
-    const { shown, isNew } = await writeOnce(this.database, audit, async (sql) => {
+    const change = async (sql: Sql) => {
       const current = await lockSchedule(sql, name);
       requireSpecs(configuration, current);
       const queue = await lockVisibleQueue(sql, configuration, audit.caller);
@@ -116,8 +117,12 @@ export class SchedulesService {
       const stored = await readAgain(sql, name);
       const isHidden = keepsHiddenPayload({ before, configuration, audit });
       return { shown: isHidden ? shownTo(stored, audit.caller) : stored, isNew: current === null };
-    });
-    return { schedule: toScheduleResponse(shown), isNew };
+    };
+    const { shown, isNew } = await writeOnce(this.database, audit, change, (result) => ({
+      ...result,
+      shown: withoutPayload(result.shown),
+    }));
+    return { schedule: await this.responseOf(shown, audit.caller), isNew };
   }
 
   /** Changes part of a schedule's configuration. Throws `schedule_not_found`, and the errors of {@link put}. */
@@ -127,7 +132,7 @@ export class SchedulesService {
     precondition: Precondition,
     audit: AuditContext,
   ): Promise<Schedule> {
-    const changed = await writeOnce(this.database, audit, async (sql) => {
+    return await this.changeOnce(audit, async (sql) => {
       const before = await lockVisible(sql, name, audit.caller);
       checkPrecondition(precondition, { noun: 'schedule', version: before.record.version });
       const configuration = mergeSchedule(before, patch);
@@ -137,7 +142,20 @@ export class SchedulesService {
       await this.store(sql, { name, before, configuration, queue, audit });
       return shownTo(await readAgain(sql, name), audit.caller);
     });
-    return toScheduleResponse(changed);
+  }
+
+  private async changeOnce(
+    audit: AuditContext,
+    change: (sql: Sql) => Promise<WholeSchedule>,
+  ): Promise<Schedule> {
+    return await this.responseOf(await writeOnce(this.database, audit, change, withoutPayload), audit.caller);
+  }
+
+  /** The stored result of a repeated change has no payload. The repeat gets it from the schedule, if that is unchanged. */
+  private async responseOf(shown: WholeSchedule, caller: Caller): Promise<Schedule> {
+    if (shown.payload !== hiddenPayload || !mayRead(caller)) return toScheduleResponse(shown);
+    const payload = await this.database.read((sql) => readPayloadOfVersion(sql, shown.record));
+    return toScheduleResponse({ ...shown, payload: payload ?? hiddenPayload });
   }
 
   /** Creates a schedule, or changes it if a declared setting differs. Throws the errors of {@link put}. */
@@ -309,7 +327,7 @@ export class SchedulesService {
   }
 
   private async setPaused(name: string, state: SchedulePause, audit: AuditContext): Promise<Schedule> {
-    const changed = await writeOnce(this.database, audit, async (sql) => {
+    return await this.changeOnce(audit, async (sql) => {
       const { record, queue } = await lockVisible(sql, name, audit.caller);
       const { isPaused, note } = record;
       const tick = await tickWhen(sql, record, state.isPaused);
@@ -323,7 +341,6 @@ export class SchedulesService {
       });
       return shownTo(await readAgain(sql, name), audit.caller);
     });
-    return toScheduleResponse(changed);
   }
 
   /** Deletes a schedule and its runs; its tasks stay. Throws `schedule_not_found`. */
@@ -553,8 +570,10 @@ const keepsHiddenPayload = ({
 }: Pick<ScheduleChange, 'before' | 'configuration' | 'audit'>): boolean =>
   before !== null && configuration.task.payload === hiddenPayload && !mayRead(audit.caller);
 
+const withoutPayload = (schedule: WholeSchedule): WholeSchedule => ({ ...schedule, payload: hiddenPayload });
+
 const shownTo = (schedule: WholeSchedule, caller: Caller): WholeSchedule =>
-  mayRead(caller) ? schedule : { ...schedule, payload: hiddenPayload };
+  mayRead(caller) ? schedule : withoutPayload(schedule);
 
 const toScheduleResponse = ({ record, queue, payload, latest }: WholeSchedule): Schedule => {
   const { task, ...configuration } = configurationOut(record.configuration);

@@ -33,6 +33,16 @@ import { readStoppedOperations, type StoppedOperation } from './stopped-operatio
 import { type ReadySuspect, readWaitingSuspects } from './waiting-suspects.js';
 import { readWorkerFacts, type WorkerFacts } from '../leases/worker-attempts.js';
 
+/** A schedule that waits for the database's clock, which was set back further than its runs reach (R16). */
+export interface StoppedSchedule {
+  readonly name: string;
+  readonly queueId: number;
+  /** When this replica noticed it. */
+  readonly sinceMs: number;
+  /** How much later than by the present clock it goes on. */
+  readonly lateMs: number;
+}
+
 /** A stored schedule whose specs would be rejected if the schedule were created now. */
 export interface InvalidSchedule {
   readonly name: string;
@@ -108,6 +118,7 @@ export interface ProblemFacts {
   readonly errors: readonly ErrorFacts[];
   readonly lateSchedules: readonly LateSchedule[];
   readonly invalidSchedules: readonly InvalidSchedule[];
+  readonly stoppedSchedules: readonly StoppedSchedule[];
   readonly operations: readonly StoppedOperation[];
   readonly channelFailures: readonly ChannelFailure[];
   readonly blockedJoins: readonly BlockedJoin[];
@@ -298,7 +309,7 @@ export const readProblemFacts = async (
   expected: Expectations,
   walk: WaitingWalk,
   watch?: RoomWatch,
-): Promise<Omit<ProblemFacts, 'invalidSchedules' | 'oldestTransaction'>> => {
+): Promise<Omit<ProblemFacts, 'invalidSchedules' | 'stoppedSchedules' | 'oldestTransaction'>> => {
   const nowMs = await readClock(sql);
   const stored = await listQueues(sql);
   const records = new Map(stored.map((queue) => [queue.id, queue]));

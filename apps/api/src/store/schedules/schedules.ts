@@ -10,6 +10,7 @@ import {
   SafeBigintColumn,
   TimeColumn,
 } from '../tasks/columns.js';
+import { msOrNull } from '../sql/column-values.js';
 import { rowTable } from '../sql/key-lists.js';
 
 /** A schedule's stored configuration. It omits the queue, payload and pause, which have their own columns. */
@@ -122,9 +123,12 @@ const selectByName = `SELECT ${columns} FROM schedules s WHERE s.name = ?`;
 const lockByName = `${selectByName} FOR UPDATE`;
 const selectByIds = `SELECT ${columns} FROM schedules s FORCE INDEX (PRIMARY) WHERE s.id IN (?)`;
 const selectPayloads = 'SELECT s.id, s.payload FROM schedules s FORCE INDEX (PRIMARY) WHERE s.id IN (?)';
-const selectSpecs = `
-  SELECT id, name, queue_id, updated_at, IF(JSON_VALID(configuration), configuration, '{"specs":[]}') AS configuration
-  FROM schedules FORCE INDEX (PRIMARY) WHERE id > ? ORDER BY id LIMIT ?`;
+const selectPayloadOfVersion = 'SELECT payload FROM schedules WHERE id = ? AND version = ?';
+export const fromSchedules = 'FROM schedules FORCE INDEX (PRIMARY)';
+const selectTimings = `
+  SELECT id, name, queue_id, paused, tick_at, runs, updated_at,
+    IF(JSON_VALID(configuration), configuration, '{"specs":[]}') AS configuration
+  ${fromSchedules} WHERE id > ? ORDER BY id LIMIT ?`;
 const selectNames = `
   SELECT id, name, queue_id FROM schedules FORCE INDEX (schedules_by_name)
   WHERE name > ? ORDER BY name LIMIT ?`;
@@ -140,6 +144,7 @@ const selectDue = `
 const lockDue = `
   SELECT ${columns} FROM schedules s FORCE INDEX (PRIMARY)
   WHERE s.id IN (?) AND s.run_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
+const lockFree = `${selectByIds} FOR UPDATE SKIP LOCKED`;
 const countLate = `
   SELECT COUNT(*) AS late FROM (SELECT 1 FROM schedules FORCE INDEX (schedules_by_run)
     WHERE run_at <= NOW(3) - INTERVAL ? SECOND ORDER BY run_at, id LIMIT ?) l`;
@@ -178,9 +183,12 @@ const selectRunsByTime = `
 const selectRunsByNumber = `
   SELECT ${runRows.select('r')} FROM ${numberTable} j
   STRAIGHT_JOIN schedule_runs r FORCE INDEX (schedule_runs_by_number) ON r.schedule_id = j.id AND r.number = j.number`;
-const selectRuns = `
+const selectRunBefore = `
   SELECT ${runRows.select('r')} FROM schedule_runs r FORCE INDEX (PRIMARY)
-  WHERE r.schedule_id = ? AND r.due_at < ? ORDER BY r.due_at DESC LIMIT ?`;
+  WHERE r.schedule_id = ? AND r.due_at < ? ORDER BY r.due_at DESC LIMIT 1`;
+const selectOldRuns = `
+  SELECT number FROM schedule_runs FORCE INDEX (schedule_runs_by_number)
+  WHERE schedule_id = ? AND number <= ? AND due_at < ? AND due_at < NOW(3) ORDER BY number LIMIT ?`;
 const insertRows = 'INSERT INTO schedule_runs (schedule_id, due_at, number, outcome, task_id) VALUES ?';
 const deleteRunsByTime = `
   DELETE r FROM ${timeTable} j
@@ -189,7 +197,7 @@ const deleteRunsByNumber = `
   DELETE r FROM ${numberTable} j
   STRAIGHT_JOIN schedule_runs r FORCE INDEX (schedule_runs_by_number) ON r.schedule_id = j.id AND r.number = j.number`;
 const deleteRunsOf =
-  'DELETE /* scan: the hundred runs of the schedule */ FROM schedule_runs WHERE schedule_id = ?';
+  'DELETE /* scan: the kept runs of the schedule */ FROM schedule_runs WHERE schedule_id = ?';
 
 type Row = Record<string, unknown>;
 
@@ -217,6 +225,13 @@ export const readSchedulePayloads = async (
   const rows = await sql.rows<{ id: number; payload: string }>(selectPayloads, [ids]);
   return new Map(rows.map((row) => [row.id, row.payload]));
 };
+
+/** Returns a schedule's payload, or null if the schedule was changed or deleted since it had this version. */
+export const readPayloadOfVersion = async (
+  sql: Sql,
+  { id, version }: Pick<ScheduleRecord, 'id' | 'version'>,
+): Promise<string | null> =>
+  (await sql.rows<{ payload: string }>(selectPayloadOfVersion, [id, version]))[0]?.payload ?? null;
 
 /** Which schedules a page of the list shows. */
 export interface ScheduleSelection {
@@ -256,29 +271,37 @@ export const listSchedules = async (sql: Sql, selection: ScheduleSelection): Pro
 const readSchedules = async (sql: Sql, ids: readonly number[]): Promise<ScheduleRecord[]> =>
   ids.length === 0 ? [] : (await sql.rows<Row>(selectByIds, [ids])).map(scheduleRows.entityOf);
 
-export interface StoredSpecs extends Pick<ScheduleRecord, 'id' | 'name' | 'queueId' | 'updatedAtMs'> {
-  readonly specs: StoredScheduleConfiguration['specs'];
-}
+/** What decides when a schedule runs. */
+export type ScheduleTiming = Pick<
+  ScheduleRecord,
+  'id' | 'name' | 'queueId' | 'isPaused' | 'tickAtMs' | 'runs' | 'updatedAtMs'
+> & { readonly configuration: Pick<StoredScheduleConfiguration, 'specs' | 'startAt' | 'endAt'> };
 
-interface SpecsRow {
+interface TimingRow {
   readonly id: number;
   readonly name: string;
   readonly queue_id: number;
+  readonly paused: number;
+  readonly tick_at: Date | null;
+  readonly runs: string | number;
   readonly updated_at: Date;
   readonly configuration: string;
 }
 
 /**
- * Reads the `specs` (the rules for when a schedule fires) of up to `limit` schedules after `id`. A schedule whose
- * configuration is invalid JSON gets an empty list, so that it does not fail the whole read.
+ * Reads up to `limit` schedules after `id`. A schedule whose configuration is invalid JSON gets no `specs`, so that it
+ * does not fail the whole read.
  */
-export const readSpecsAfter = async (sql: Sql, id: number, limit: number): Promise<StoredSpecs[]> =>
-  (await sql.rows<SpecsRow>(selectSpecs, [id, limit])).map((row) => ({
+export const readTimingsAfter = async (sql: Sql, id: number, limit: number): Promise<ScheduleTiming[]> =>
+  (await sql.rows<TimingRow>(selectTimings, [id, limit])).map((row) => ({
     id: row.id,
     name: row.name,
     queueId: row.queue_id,
+    isPaused: row.paused === 1,
+    tickAtMs: msOrNull(row.tick_at),
+    runs: Number(row.runs),
     updatedAtMs: row.updated_at.getTime(),
-    specs: (JSON.parse(row.configuration) as StoredScheduleConfiguration).specs,
+    configuration: JSON.parse(row.configuration) as StoredScheduleConfiguration,
   }));
 
 /** Creates a schedule; a name that is taken raises the database's duplicate-key error. */
@@ -360,6 +383,10 @@ export const lockDueSchedules = async (sql: Sql, ids: readonly number[]): Promis
   return (await sql.rows<Row>(lockDue, [sorted])).map(scheduleRows.entityOf);
 };
 
+/** Locks the given schedules, skipping any that another transaction has locked. */
+export const lockFreeSchedules = async (sql: Sql, ids: readonly number[]): Promise<ScheduleRecord[]> =>
+  (await sql.rows<Row>(lockFree, [ids])).map(scheduleRows.entityOf);
+
 /** Counts the schedules that are at least `seconds` late. The count is capped at `limit`. */
 export const countLateSchedules = async (sql: Sql, seconds: number, limit: number): Promise<number> => {
   const [row] = await sql.rows<{ late: string | number }>(countLate, [seconds, limit]);
@@ -425,13 +452,37 @@ export const readLatestRuns = async (
 /** The latest time that a DATETIME column can hold. */
 export const latestMs = Date.parse('9999-12-31T23:59:59.999Z');
 
-/** Lists a schedule's runs that were due before `dueAtMs`, newest first. */
-export const listRuns = async (
+/** Finds a schedule's latest run that is due before `dueAtMs`. */
+export const findRunBefore = async (
   sql: Sql,
   { scheduleId, dueAtMs }: ScheduleTime,
-  rows: number,
-): Promise<ScheduleRunRecord[]> =>
-  (await sql.rows<Row>(selectRuns, [scheduleId, new Date(dueAtMs), rows])).map(runRows.entityOf);
+): Promise<ScheduleRunRecord | null> => {
+  const [row] = await sql.rows<Row>(selectRunBefore, [scheduleId, new Date(dueAtMs)]);
+  return row === undefined ? null : runRows.entityOf(row);
+};
+
+type RunNumber = Pick<ScheduleRunRecord, 'scheduleId' | 'number'>;
+
+/** A schedule's runs up to `lastNumber`, without those whose time is still to come or is not before `beforeMs`. */
+export interface OldRuns {
+  readonly scheduleId: number;
+  readonly lastNumber: number;
+  readonly beforeMs: number;
+}
+
+export const findOldRuns = async (
+  sql: Sql,
+  { scheduleId, lastNumber, beforeMs }: OldRuns,
+  limit: number,
+): Promise<RunNumber[]> => {
+  const rows = await sql.rows<{ number: string | number }>(selectOldRuns, [
+    scheduleId,
+    lastNumber,
+    new Date(beforeMs),
+    limit,
+  ]);
+  return rows.map(({ number }) => ({ scheduleId, number: Number(number) }));
+};
 
 /** Inserts runs. The primary key rejects a second run for the same schedule and due time (R16). */
 export const insertRuns = (sql: Sql, runs: readonly ScheduleRunRecord[]): void => {
@@ -452,10 +503,7 @@ export const deleteRunsAt = (sql: Sql, times: readonly ScheduleTime[]): void => 
 };
 
 /** Deletes runs by schedule and run number. */
-export const deleteRunsNumbered = (
-  sql: Sql,
-  runs: readonly { readonly scheduleId: number; readonly number: number }[],
-): void => {
+export const deleteRunsNumbered = (sql: Sql, runs: readonly RunNumber[]): void => {
   if (runs.length === 0) return;
   const rows = runs.map(({ scheduleId, number }) => ({ id: scheduleId, number }));
   sql.defer(deleteRunsByNumber, [JSON.stringify(rows)]);

@@ -75,7 +75,12 @@ const scrape = (mostRows = 20_000) =>
       { runP95Ms: new Map(), boundsOf: leaseBoundsOf },
       new WaitingWalk(),
     );
-    const facts = await withBacklogDetails(sql, { ...stored, invalidSchedules: [], oldestTransaction: null });
+    const facts = await withBacklogDetails(sql, {
+      ...stored,
+      invalidSchedules: [],
+      stoppedSchedules: [],
+      oldestTransaction: null,
+    });
     expect((await countReads(sql)) - before).toBeLessThan(mostRows);
     return Object.fromEntries(findProblems(facts).map((problem) => [problem.kind, problem]));
   });

@@ -1,10 +1,11 @@
 import { describe, expect, it, jest } from '@jest/globals';
 import { changesSomething, type Problem } from '@spool/contracts';
 import { callerWithCookie, signInAdmin } from '@spool/test-bed/support/callers.js';
-import { countRows, readRows } from '@spool/test-bed/support/database-faults.js';
+import { byHand, countRows, readRows } from '@spool/test-bed/support/database-faults.js';
 import { freshName, setUpSibling, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { QueueCountsService } from '../../../src/features/queues/queue-counts.service.js';
+import { LockedKeys } from '../../../src/http/idempotency.js';
 import { unavailable } from '../../../src/shared/spool-error.js';
 import { addressOf, catalogue, prepareChangingCalls } from '../../support/route-calls.js';
 
@@ -77,6 +78,42 @@ describe('An Idempotency-Key', () => {
     const stored = await readRows(spool, 'SELECT result FROM idempotency_keys');
     expect(stored).toHaveLength(keyed.length);
     expect(stored.filter(({ result }) => result.includes('spool_'))).toEqual([]);
+  });
+
+  it('stores no payload for any route @slow', async () => {
+    const admin = callerWithCookie(spool.url, (await signInAdmin(spool)).cookie);
+    const keyed = changing.filter(({ route }) => route.takesIdempotencyKey);
+    const prepared = new Map(
+      await prepareChangingCalls(spool, (name) => keyed.some((one) => one.name === name)),
+    );
+    const payload = 'erasable';
+    for (const table of ['tasks', 'dead_tasks', 'schedules'])
+      await byHand(spool, `UPDATE ${table} SET payload = ?, payload_bytes = 10`, [JSON.stringify(payload)]);
+    await byHand(spool, "UPDATE joins SET final_payload = ? WHERE state = 'open'", [JSON.stringify(payload)]);
+    const store = jest.spyOn(LockedKeys.prototype, 'store');
+    const leaking = [];
+    for (const { name, route } of keyed) {
+      const { params = {}, body, as = admin } = prepared.get(name);
+      const sent =
+        body && JSON.parse(JSON.stringify(body, (member, value) => (member === 'payload' ? payload : value)));
+      store.mockClear();
+      const { status } = await as(route.method, addressOf(route, params), sent, withKey());
+      const stored = store.mock.calls.flatMap(([results]) => results.map(([, result]) => result));
+      expect([name, status < 300, stored.length]).toEqual([name, true, 1]);
+      if (JSON.stringify(stored).includes(payload)) leaking.push(name);
+    }
+    store.mockRestore();
+    expect(leaking).toEqual([]);
+  });
+
+  it('shows the payload of a schedule again only while the schedule has it', async () => {
+    const [path, key] = [`/v1/schedules/${freshName('report')}`, withKey()];
+    const [task, specs] = [{ payload: 'private' }, [{ cron: '@daily' }]];
+    await spool.call('PUT', path, { queue: await here.makeQueue(), task, specs });
+    const pause = async () => (await spool.call('POST', `${path}/pause`, {}, key)).body.task.payload;
+    expect([await pause(), await pause()]).toEqual(['private', 'private']);
+    await spool.call('DELETE', path);
+    expect(await pause()).toBe('[redacted]');
   });
 
   it("does not undo a colleague's later change", async () => {
