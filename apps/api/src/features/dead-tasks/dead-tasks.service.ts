@@ -33,7 +33,12 @@ import { recordAuditOfTasks } from '../../store/access/audit-log.js';
 import { deadSelectionOf } from '../../store/dead-tasks/dead-task-filter.js';
 import { lookedBackTo, selectDeadTasks } from '../../store/dead-tasks/dead-task-search.js';
 import { type DeadTaskRecord, lockDead } from '../../store/dead-tasks/dead-tasks.js';
-import { readDeadPayloads } from '../../store/tasks/payloads.js';
+import {
+  findDeadWithoutPayload,
+  giveUpPayload,
+  PayloadMissing,
+  readDeadPayloads,
+} from '../../store/tasks/payloads.js';
 import { readDeathHolds } from '../../store/threads/death-holds.js';
 import { readVisibleQueues } from '../../store/queues/queues.js';
 import { readHolds } from '../../store/threads/thread-holds.js';
@@ -113,9 +118,11 @@ export class DeadTasksService {
     const { sql } = transaction;
     const { dead, queues } = await lockForRestart(sql, request.ids);
     const queueNameOf = ({ queueId }: { queueId: number }): string => queues.get(queueId)?.name ?? '';
-    const visible = [...dead.values()]
-      .filter((task) => queues.has(task.queueId) && coversQueue(audit.caller, queueNameOf(task)))
-      .toSorted(compareFirstRuns);
+    const covered = [...dead.values()].filter(
+      (task) => queues.has(task.queueId) && coversQueue(audit.caller, queueNameOf(task)),
+    );
+    const refusedIds = await refuseWithoutPayload(sql, covered, request);
+    const visible = covered.filter(({ id }) => !refusedIds.has(id)).toSorted(compareFirstRuns);
     if (request.scheduledAt !== undefined) await checkPostponement(sql, visible, audit.caller);
     const edit = visible.length === 0 ? null : await this.editOf(sql, request);
     const inserted =
@@ -145,7 +152,7 @@ export class DeadTasksService {
     const unreported = new Map(newIds);
     return request.ids.map((id): RestartResult | ItemRefusal => {
       const newId = newIds.get(id) ?? earlier.get(id);
-      if (newId === undefined) return notInDlq(id);
+      if (newId === undefined) return refusedIds.has(id) ? withoutPayload(id) : notInDlq(id);
       // If the request repeats an id, the repetition is reported as already restarted.
       if (unreported.delete(id)) return { id, status: 'ok', newId };
       const detail = `It was restarted as ${newId}.`;
@@ -168,6 +175,23 @@ export class DeadTasksService {
     return { payload: restored, comparison: this.redaction.compare(original, restored) };
   }
 }
+
+/** Returns the ids of the tasks that have lost their payload, unless the request brings a new one. */
+const refuseWithoutPayload = async (
+  sql: Sql,
+  dead: readonly DeadTaskRecord[],
+  { payload }: RestartRequest,
+): Promise<ReadonlySet<string>> => {
+  const ids = await findDeadWithoutPayload(sql, dead);
+  if (payload === undefined) return ids;
+  for (const id of ids) giveUpPayload(sql, id);
+  return new Set();
+};
+
+const withoutPayload = (id: string): ItemRefusal => {
+  const { code, message } = new PayloadMissing([id]);
+  return { id, status: 'error', code, detail: message };
+};
 
 /**
  * Throws `forbidden` if the caller may not restart these tasks at a later time. If a task's death put its thread on

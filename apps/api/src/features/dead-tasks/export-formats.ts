@@ -12,14 +12,14 @@ import type { Redaction } from '../../http/redaction.js';
 import { toAttemptResponses, toDeadTaskResponse } from '../../http/task-presenter.js';
 import type { WholeDeadTask } from '../../store/dead-tasks/dead-task-export.js';
 
-type Exported = ExportedTask & { readonly payload: RawJson };
+type Exported = ExportedTask & { readonly payload: RawJson | undefined };
 
-/** Converts a dead task into its exported form, with a redacted payload and its attempts. */
+/** Converts a dead task into its exported form, with a redacted payload and its attempts. A lost payload is left out. */
 export const toExported = ({ task, payload, attempts }: WholeDeadTask, redaction: Redaction): Exported => {
-  const shown = redaction.redact(payload);
+  const shown = payload === null ? null : redaction.redact(payload);
   return Object.assign(toDeadTaskResponse(task), {
-    redacted: shown !== payload && shown.includes(redactionMark),
-    payload: new RawJson(shown),
+    redacted: shown !== payload && shown?.includes(redactionMark) === true,
+    payload: shown === null ? undefined : new RawJson(shown),
     history: toAttemptResponses(task, attempts),
   });
 };
@@ -41,7 +41,7 @@ const cellsOf = (task: Exported): Record<ExportColumn, string | number | null | 
   errorType: task.error.type,
   errorMessage: task.error.message,
   redacted: task.redacted ? 'yes' : 'no',
-  payload: escapeFormulasInJson(task.payload.text),
+  payload: task.payload && escapeFormulasInJson(task.payload.text),
   history: escapeFormulasInJson(JSON.stringify(task.history)),
 });
 

@@ -7,7 +7,7 @@ import {
   type DeadTaskSelection,
   indexSearch,
 } from './dead-task-search.js';
-import { readDeadPayloads } from '../tasks/payloads.js';
+import { readPayloads } from '../tasks/payloads.js';
 import { type FailedAttempt, readFailedAttemptsOfTasks } from '../tasks/failed-attempts.js';
 import { firstRunColumns, withFirstTokens } from './first-runs.js';
 import { hexOrNull } from '../sql/column-values.js';
@@ -149,7 +149,8 @@ export const readThreadTasks = async (
 /** A dead task with its payload as JSON text, and its attempts. */
 export interface WholeDeadTask {
   readonly task: TaskRecord;
-  readonly payload: string;
+  /** Null if the task has lost its payload. */
+  readonly payload: string | null;
   readonly attempts: readonly FailedAttempt[];
 }
 
@@ -157,12 +158,13 @@ const selectById = `${selectView('dead_tasks')} WHERE t.id IN (?)`;
 
 /** Reads dead tasks with their payloads and attempts, in the order of `ids`. Omits tasks that are no longer dead. */
 export const readWholeDeadTasks = async (sql: Sql, ids: readonly string[]): Promise<WholeDeadTask[]> => {
-  const [rows, payloads, failed] = await Promise.all([
+  const [rows, payloadRows, failed] = await Promise.all([
     sql.rows<TaskViewRow>(selectById, [idValues(ids)]),
-    readDeadPayloads(sql, ids),
+    readPayloads(sql, 'dead_tasks', ids),
     readFailedAttemptsOfTasks(sql, ids),
   ]);
   const tasks = indexBy(await toRecords(sql, rows), ({ id }) => id);
+  const payloads = new Map(payloadRows.map(({ id, payload }) => [id, payload]));
   const attempts = Map.groupBy(failed, ({ taskId }) => taskId);
   return ids.flatMap((id) => {
     const [task, payload] = [tasks.get(id), payloads.get(id)];

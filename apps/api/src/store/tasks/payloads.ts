@@ -25,10 +25,8 @@ export class PayloadMissing extends SpoolError {
   constructor(readonly ids: readonly string[]) {
     super(
       'internal_error',
-      `The payload of task ${ids[0]} is missing in the database. You can only delete the task.`,
-      {
-        mayHaveTakenEffect: false,
-      },
+      `The payload of task ${ids[0]} is missing in the database. Delete the task or, if it is dead, restart it with a new payload.`,
+      { mayHaveTakenEffect: false },
     );
   }
 }
@@ -38,11 +36,13 @@ interface PayloadRow {
   readonly payload: string | null;
 }
 
+export const hasPayload = ({ payload }: PayloadRow): boolean => payload !== null && payload !== '';
+
 /** Returns rows that were read with {@link payloadOf}. Throws {@link PayloadMissing} if one has no payload. */
 export const requirePayloads = <Row extends PayloadRow>(
   rows: Row[],
 ): (Row & { readonly payload: string })[] => {
-  const missing = rows.filter(({ payload }) => payload === null || payload === '');
+  const missing = rows.filter((row) => !hasPayload(row));
   if (missing.length > 0) throw new PayloadMissing(idsOf(missing));
   // The cast is safe, because no row without a payload is left.
   return rows as (Row & { readonly payload: string })[];
@@ -74,6 +74,26 @@ interface NewPayload extends Sized {
 
 /** Whether a payload gets a row of its own. A smaller one stays in its task, because a second row would cost more. */
 export const isLarge = ({ payloadBytes }: Sized): boolean => payloadBytes > limits.inlinePayloadBytes;
+
+const selectDeadWithout = `
+  SELECT d.id FROM ${idTable} j STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id
+  LEFT JOIN payloads p FORCE INDEX (PRIMARY) ON p.id = j.id WHERE d.payload = '' AND p.id IS NULL`;
+
+/** Returns the ids of the dead tasks that have lost their payload. Small payloads cause no statement. */
+export const findDeadWithoutPayload = async (
+  sql: Sql,
+  dead: readonly (Sized & { readonly id: string })[],
+): Promise<Set<string>> => {
+  const ids = idsOf(dead.filter(isLarge));
+  return new Set(
+    ids.length === 0 ? [] : idsOf(await sql.rows<{ id: string }>(selectDeadWithout, [idList(ids)])),
+  );
+};
+
+const updateToNull = `UPDATE dead_tasks SET payload = 'null', payload_bytes = 4 WHERE id = ?`;
+
+/** Gives a dead task that has lost its payload the payload `null`. Only the task's record will show that. */
+export const giveUpPayload = (sql: Sql, id: string): void => sql.defer(updateToNull, [BigInt(id)]);
 
 /** The most bytes of payloads in one INSERT. Escaping can double them, which still fits the database's packet limit. */
 export const payloadBytesPerStatement = 1024 * 1024;

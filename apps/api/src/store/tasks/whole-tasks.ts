@@ -1,7 +1,7 @@
 import type { Sql } from '../../database/pipelined-session.js';
 import { indexBy } from '../../shared/collections.js';
 import { idValues } from '../sql/key-lists.js';
-import { requirePayloads } from './payloads.js';
+import { hasPayload } from './payloads.js';
 import {
   selectTexts,
   selectView,
@@ -25,8 +25,8 @@ interface WholeTask {
 }
 
 /**
- * Reads tasks in any state with their payloads and results, unsorted. Unknown ids are left out. The number of queries
- * does not grow with the number of ids.
+ * Reads tasks in any state with their payloads and results, unsorted. Unknown ids are left out, and so are tasks that
+ * have lost their payload. The number of queries does not grow with the number of ids.
  */
 export const readWholeTasks = async (sql: Sql, ids: readonly string[]): Promise<WholeTask[]> => {
   const missing = new Set(ids);
@@ -38,7 +38,7 @@ export const readWholeTasks = async (sql: Sql, ids: readonly string[]): Promise<
       sql.rows<TaskViewRow>(`${selectView(table)} WHERE t.id IN (?)`, values),
       sql.rows<StoredTexts>(selectTexts(table), values),
     ]);
-    const textsById = indexBy(requirePayloads(textRows), ({ id }) => id);
+    const textsById = indexBy(textRows.filter(hasPayload), ({ id }) => id);
     for (const task of await toRecords(sql, rows)) {
       const texts = textsById.get(task.id);
       if (texts === undefined) continue;

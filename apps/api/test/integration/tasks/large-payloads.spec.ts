@@ -1,13 +1,15 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { afterEach, describe, expect, it } from '@jest/globals';
+import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { byHand, countRows, countStatements } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { idsOf, noBackoff, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
 import { PruneFinished } from '../../../src/features/retention/prune.job.js';
+import { PruneStrayPayloads } from '../../../src/features/retention/prune-stray-payloads.job.js';
 import { checkConsistency } from '../../../src/store/consistency/consistency-check.js';
 
 const { spool, here } = setUpReplica();
@@ -23,6 +25,7 @@ const die = async (queue: string) => await here.fail([await here.takeOne(queue)]
 const replace = async (queue: string, dedupKey: string, payload: string) =>
   (await spool.call('POST', `/v1/queues/${queue}/tasks`, { payload, dedupKey, dedupMode: 'replace' })).body;
 
+beforeAll(() => stopJobs(spool.application, PruneStrayPayloads));
 afterEach(() => expectConsistent(spool));
 
 describe('A large payload', () => {
@@ -173,7 +176,7 @@ describe('A large payload', () => {
 });
 
 describe('A task whose payload is missing', () => {
-  it('dies in a claim, which goes on, and can only be deleted', async () => {
+  it('dies in a claim, which goes on, and can be deleted', async () => {
     const [queue, threadId] = [await here.makeQueue({ backoff: noBackoff }), freshName('thread')];
     const tasks = [{ threadId }, { threadId }, {}, { threadId }].map((task) => ({
       ...task,
@@ -186,15 +189,67 @@ describe('A task whose payload is missing', () => {
     expect((await here.deadTasks({ queue })).map(({ error }) => error.type)).toEqual(
       repeat(3).map(() => 'PAYLOAD_MISSING'),
     );
-    for (const response of [
-      await spool.call('GET', `/v1/tasks/${ids[0]}`),
-      await spool.call('POST', '/v1/dead-tasks/restart', { ids: [ids[0]] }),
-    ])
-      expect(response).toMatchObject({
-        status: 500,
-        body: { detail: expect.stringContaining('is missing') },
-      });
+    expect(await spool.call('GET', `/v1/tasks/${ids[0]}`)).toMatchObject({
+      status: 500,
+      body: { detail: expect.stringContaining('is missing') },
+    });
     expect(await here.delete(ids)).toMatchObject(ids.map(() => ({ status: 'ok' })));
+  });
+
+  it('is refused alone in a restart, and a new payload repairs it', async () => {
+    const queue = await here.makeQueue();
+    const [lost, healthy] = await makeDead(here, queue, repeat(2, { payload: large() }));
+    await lose([lost]);
+    expect(await here.restart({ ids: [lost, healthy] })).toMatchObject([
+      { id: lost, status: 'error', detail: expect.stringContaining('restart it with a new payload') },
+      { id: healthy, status: 'ok' },
+    ]);
+    const [{ newId }] = await here.restart({ ids: [lost], payload: large('new') });
+    expect([await here.task(lost), await here.task(newId)]).toMatchObject([
+      { state: 'RESTARTED', payload: null },
+      { payload: large('new'), edit: {} },
+    ]);
+  });
+
+  it('is exported without a payload, beside the others', async () => {
+    const queue = await here.makeQueue();
+    const ids = await makeDead(here, queue, repeat(3, { payload: large() }));
+    await lose([ids[1]]);
+    const linesOf = async (format: string) => {
+      const response = await fetch(`${spool.url}/v1/dead-tasks/export?queue=${queue}&format=${format}`, {
+        headers: { authorization: `Bearer ${spool.apiKey}` },
+      });
+      return (await response.text()).trim().split('\n');
+    };
+    const tasks = (await linesOf('jsonl')).map((line) => JSON.parse(line));
+    expect(tasks.map(({ id, payload }) => [id, payload])).toEqual([
+      [ids[0], large()],
+      [ids[1], undefined],
+      [ids[2], large()],
+    ]);
+    expect((await linesOf('csv')).slice(1).map((line) => line.includes('xxx'))).toEqual([true, false, true]);
+    await here.delete([ids[1]]);
+  });
+
+  it('does not fail a batch that repeats its dedup key, and is repaired by a replace', async () => {
+    const queue = await here.makeQueue();
+    const task = { payload: large(), dedupKey: 'lost' };
+    const { id } = await here.enqueue(queue, task);
+    await lose([id]);
+    const { body } = await spool.call('POST', `/v1/queues/${queue}/tasks/batch`, {
+      tasks: [task, { payload: 1 }],
+    });
+    expect(body.tasks).toMatchObject([{ id, deduplicated: true }, { payload: 1 }]);
+    await replace(queue, 'lost', large('new'));
+    expect((await here.task(id)).payload).toBe(large('new'));
+  });
+
+  it('does not hide the restart that changed it', async () => {
+    const [id] = await makeDead(here, await here.makeQueue(), [{ payload: large() }]);
+    const [{ newId }] = await here.restart({ ids: [id], payload: 'new' });
+    await lose([id]);
+    expect(await here.task(newId)).toMatchObject({ payload: 'new', edit: {} });
+    await here.delete([id]);
   });
 
   it('fails in a bulk restart, which restarts the others', async () => {
@@ -221,5 +276,23 @@ describe('A task whose payload is missing', () => {
     await byHand(spool, "INSERT INTO payloads VALUES (999999, '1')");
     expect(await checkConsistency(spool.database)).toEqual(['A payload is left of task 999999.']);
     await lose(['999999']);
+  });
+});
+
+describe('A payload that no task uses', () => {
+  it('is deleted, and the payloads of live, dead and finished tasks stay', async () => {
+    const queue = await here.makeQueue();
+    const [dead] = await makeDead(here, queue, [{ payload: large() }]);
+    const [finished, live, small] = idsOf(
+      await here.enqueueBatch(queue, [...repeat(2, { payload: large() }), { payload: 1 }]),
+    );
+    await here.complete([await here.takeOne(queue)]);
+    const strayIds = [small, ...repeat(1_200).map((_, index) => String(900_000 + index))];
+    await byHand(spool, 'INSERT INTO payloads VALUES ?', [strayIds.map((id) => [id, '1'])]);
+    await until('their deletion', async () => {
+      await spool.application.app.get(PruneStrayPayloads).run();
+      return (await storedOf(strayIds)) === 0;
+    });
+    expect(await storedOf([dead, finished, live])).toBe(3);
   });
 });
