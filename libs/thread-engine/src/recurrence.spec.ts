@@ -221,7 +221,7 @@ describe('A schedule is ahead of the clock (R16)', () => {
     ['when it has ended, and its last time is further away', untilTen, null, 4 * minute, true],
     ['not when it has ended in time', untilTen, null, 10 * minute, false],
     ['not while it waits for its last time', untilTen, 10 * minute, 9.5 * minute, false],
-  ])('%s', (_, nextTime, undecidedAtMs, nowMs, expected) => {
+  ])('%s', (...[, nextTime, undecidedAtMs, nowMs, expected]) => {
     expect(isAheadOfClock(nextTime, undecidedAtMs, nowMs)).toBe(expected);
   });
 });

@@ -229,6 +229,19 @@ const holdAfterUndo = (
   return holdOfDeath(locked, task, { id: taskId, type: errorType, group });
 };
 
+/** Reads the RESTARTED records, and locks the joins of final tasks among them, which come before threads. */
+const lockJoinsOfOriginals = async (
+  sql: Sql,
+  restarted: readonly CoveredTask[],
+): Promise<Map<string, FinishedRecord>> => {
+  const originals = await readFinished(
+    sql,
+    restarted.map(({ taskId }) => taskId),
+  );
+  lockJoinsOfFinalTasks(sql, [...originals.values()]);
+  return originals;
+};
+
 /**
  * Undoes the restarts of tasks that have not started (R9). Each dead task returns to the DLQ with its old id and
  * history, and the new task is deleted. A restart stays if the new task has started or was moved, or if the old record
@@ -242,11 +255,7 @@ export const undoRestarts = async (
 ): Promise<number> => {
   const { sql, counters } = transaction;
   const restarted = covered.flatMap(({ newId, ...task }) => (newId === null ? [] : { ...task, newId }));
-  const originals = await readFinished(
-    sql,
-    restarted.map(({ taskId }) => taskId),
-  );
-  lockJoinsOfFinalTasks(sql, [...originals.values()]);
+  const originals = await lockJoinsOfOriginals(sql, restarted);
   const locked = await loadLockedTasks(
     transaction,
     restarted.map(({ newId }) => newId),

@@ -45,7 +45,10 @@ const rewind = async (transaction: TaskTransaction, ids: readonly number[]): Pro
   const ahead = (await findAhead(sql, schedules, nowMs)).filter(({ canGoOn }) => canGoOn);
   storeTurns(
     sql,
-    ahead.map(({ schedule, nextAtMs }) => ({ ...schedule, tick: tickOf(recurrenceOf(schedule), nextAtMs) })),
+    ahead.map(({ schedule, nextAtMs }) => {
+      const { id, runs, lastTaskId, previousTaskId } = schedule;
+      return { id, runs, lastTaskId, previousTaskId, tick: tickOf(recurrenceOf(schedule), nextAtMs) };
+    }),
   );
   await makeDue(
     transaction,
