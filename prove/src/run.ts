@@ -159,7 +159,8 @@ export const run = async ({
     const server = await servers.get(kind);
     const deadlineMs = performance.now() + timeMs();
     const context = { seed: seed + round, deadlineMs, isLong, server: server.name, path, kind, log };
-    runs.push(await runAndRecord(stage, context, server));
+    // A path repeats one history, however few calls it has.
+    runs.push(await runAndRecord(path === null ? stage : { ...stage, minOperations: 0 }, context, server));
   };
   try {
     for (const stage of stages.filter(({ weight }) => weight === 0))
@@ -167,7 +168,7 @@ export const run = async ({
     if (timed.length === 0) return runs;
     const turnsBefore = runs.length;
     const endMs = performance.now() + durationMs;
-    for (let round = 0; round === 0 || performance.now() < endMs; round += 1) {
+    for (let round = 0; round === 0 || (path === null && performance.now() < endMs); round += 1) {
       const roundEndMs = Math.min(endMs, performance.now() + longestRoundMs);
       const chosen = withTimeFor(timed, roundEndMs - performance.now());
       const skipped = timed.filter((stage) => !chosen.includes(stage)).map(({ name }) => name);

@@ -37,6 +37,7 @@ interface Ending {
 class HistoryRunner {
   histories = 0;
   tooSlow = 0;
+  private hasDiffered = false;
   /** The tasks whose retention has ended, and the queues that they were in. */
   readonly expiring: { readonly id: number; readonly endMs: number }[] = [];
 
@@ -55,6 +56,8 @@ class HistoryRunner {
         if (ending.endsAtFirst && ending.hasFound) throw new FoundElsewhere();
         // The time limit of fast-check would drop the result of the history that is under way.
         if (path === null && !hasTime()) throw new fc.PreconditionFailure(true);
+        // If the history of a path passes, fast-check would go on with every other way to shrink its parent.
+        if (path !== null && this.histories > 0 && !this.hasDiffered) throw new fc.PreconditionFailure(true);
         return this.runHistory(history);
       }),
       {
@@ -86,6 +89,7 @@ class HistoryRunner {
     this.installation.recorder.addDiscarded(history.discardedIds);
     this.installation.recorder.addPossiblyDiscarded(history.possiblyDiscardedIds);
     this.expiring.push(...history.expiring);
+    this.hasDiffered ||= result.kind === 'different';
     if (result.kind === 'different') throw new DifferenceError(result);
     if (result.kind === 'too-slow') this.tooSlow += 1;
   }
