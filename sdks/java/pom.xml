@@ -132,6 +132,7 @@
       <id>checks</id>
       <modules>
         <module>spring-boot-4-tests</module>
+        <module>lombok-tests</module>
         <module>interface-guard</module>
       </modules>
       <build>

@@ -28,9 +28,10 @@ public interface Codec {
    * <p>With any mapper, {@link Jackson3Codec} and {@link Jackson2Codec} refuse to read a decimal
    * such as {@code 19.90} or {@code 19.0} into an {@code int} or a {@code long}. They also refuse
    * {@code null} for a primitive, and JSON that lacks a primitive component of a record or a
-   * primitive parameter of a constructor. Such a value may be missing only if the mapper itself
-   * leaves it out, as with {@code @JsonIgnore} or the inclusion {@code NON_DEFAULT}. A field or a
-   * setter that the JSON does not name keeps its initial value.
+   * primitive parameter of a constructor. Such a value may be missing if the mapper itself leaves
+   * it out, as with {@code @JsonIgnore} or the inclusion {@code NON_DEFAULT}. It may also be
+   * missing if the class has a non-final field with the parameter's name, as with Lombok's {@code
+   * Data}. Jackson then leaves that field at 0 or at its initial value.
    */
   static Codec detect() {
     if (ClassPath.has("tools.jackson.databind.ObjectMapper")) {

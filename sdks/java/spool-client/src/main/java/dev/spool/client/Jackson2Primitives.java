@@ -22,22 +22,37 @@ final class Jackson2Primitives extends BeanDeserializerModifier {
   @Override
   public JsonDeserializer<?> modifyDeserializer(
       DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> reader) {
-    return PrimitiveRule.isPrimitiveOrBox(bean.getBeanClass()) ? new Checked(reader, null) : reader;
+    return PrimitiveRule.isPrimitiveOrBox(bean.getBeanClass())
+        ? new Checked(reader, null, false)
+        : reader;
+  }
+
+  /** A naming strategy changes the name of the property, but not that of its parameter. */
+  private static boolean hasMutableField(DeserializationContext context, CreatorProperty property) {
+    var member = property.getMember();
+    if (member == null) {
+      return false;
+    }
+    String name = context.getAnnotationIntrospector().findImplicitPropertyName(member);
+    return PrimitiveRule.hasMutableField(
+        member.getDeclaringClass(), name == null ? property.getName() : name);
   }
 
   private static final class Checked extends DelegatingDeserializer {
     private static final long serialVersionUID = 1;
 
     private final @Nullable CreatorProperty parameter;
+    private final boolean isMutable;
 
-    Checked(JsonDeserializer<?> reader, @Nullable CreatorProperty parameter) {
+    Checked(JsonDeserializer<?> reader, @Nullable CreatorProperty parameter, boolean isMutable) {
       super(reader);
       this.parameter = parameter;
+      this.isMutable = isMutable;
     }
 
     @Override
     protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> reader) {
-      return new Checked(reader, parameter);
+      return new Checked(reader, parameter, isMutable);
     }
 
     @Override
@@ -46,7 +61,7 @@ final class Jackson2Primitives extends BeanDeserializerModifier {
         throws JsonMappingException {
       JsonDeserializer<?> reader = super.createContextual(context, property).getDelegatee();
       return property instanceof CreatorProperty given && given.getType().isPrimitive()
-          ? new Checked(reader, given)
+          ? new Checked(reader, given, hasMutableField(context, given))
           : reader;
     }
 
@@ -56,7 +71,8 @@ final class Jackson2Primitives extends BeanDeserializerModifier {
         return super.getAbsentValue(context);
       }
       Class<?> type = parameter.getType().getRawClass();
-      return parameter.isIgnorable()
+      return isMutable
+              || parameter.isIgnorable()
               || PrimitiveRule.omitsZero(
                   parameter.getAnnotation(JsonInclude.class),
                   parameter.getContextAnnotation(JsonInclude.class),

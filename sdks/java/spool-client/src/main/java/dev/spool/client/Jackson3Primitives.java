@@ -21,20 +21,36 @@ final class Jackson3Primitives extends ValueDeserializerModifier {
   @Override
   public ValueDeserializer<?> modifyDeserializer(
       DeserializationConfig config, BeanDescription.Supplier bean, ValueDeserializer<?> reader) {
-    return PrimitiveRule.isPrimitiveOrBox(bean.getBeanClass()) ? new Checked(reader, null) : reader;
+    return PrimitiveRule.isPrimitiveOrBox(bean.getBeanClass())
+        ? new Checked(reader, null, false)
+        : reader;
+  }
+
+  /** A naming strategy changes the name of the property, but not that of its parameter. */
+  private static boolean hasMutableField(DeserializationContext context, CreatorProperty property) {
+    var member = property.getMember();
+    if (member == null) {
+      return false;
+    }
+    String name =
+        context.getAnnotationIntrospector().findImplicitPropertyName(context.getConfig(), member);
+    return PrimitiveRule.hasMutableField(
+        member.getDeclaringClass(), name == null ? property.getName() : name);
   }
 
   private static final class Checked extends DelegatingDeserializer {
     private final @Nullable CreatorProperty parameter;
+    private final boolean isMutable;
 
-    Checked(ValueDeserializer<?> reader, @Nullable CreatorProperty parameter) {
+    Checked(ValueDeserializer<?> reader, @Nullable CreatorProperty parameter, boolean isMutable) {
       super(reader);
       this.parameter = parameter;
+      this.isMutable = isMutable;
     }
 
     @Override
     protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> reader) {
-      return new Checked(reader, parameter);
+      return new Checked(reader, parameter, isMutable);
     }
 
     @Override
@@ -42,7 +58,7 @@ final class Jackson3Primitives extends ValueDeserializerModifier {
         DeserializationContext context, @Nullable BeanProperty property) {
       ValueDeserializer<?> reader = super.createContextual(context, property).getDelegatee();
       return property instanceof CreatorProperty given && given.getType().isPrimitive()
-          ? new Checked(reader, given)
+          ? new Checked(reader, given, hasMutableField(context, given))
           : reader;
     }
 
@@ -52,7 +68,8 @@ final class Jackson3Primitives extends ValueDeserializerModifier {
         return super.getAbsentValue(context);
       }
       Class<?> type = parameter.getType().getRawClass();
-      return parameter.isIgnorable()
+      return isMutable
+              || parameter.isIgnorable()
               || PrimitiveRule.omitsZero(
                   parameter.getAnnotation(JsonInclude.class),
                   parameter.getContextAnnotation(JsonInclude.class),

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,22 @@ final class PrimitiveRule {
             .findFirst()
             .orElse(ofMapper.getValueInclusion());
     return inclusion == Include.NON_DEFAULT || inclusion == Include.CUSTOM;
+  }
+
+  /**
+   * Whether the class has a non-final field for the parameter. Jackson may then set the value after
+   * the constructor, and by another name: Lombok's setter for {@code isUrgent} is {@code
+   * setUrgent}.
+   */
+  static boolean hasMutableField(Class<?> owner, String name) {
+    for (Class<?> type = owner; type != null; type = type.getSuperclass()) {
+      for (Field field : type.getDeclaredFields()) {
+        if (field.getName().equals(name) && !Modifier.isStatic(field.getModifiers())) {
+          return !Modifier.isFinal(field.getModifiers());
+        }
+      }
+    }
+    return false;
   }
 
   static Object zeroOf(Class<?> primitive) {
