@@ -62,7 +62,8 @@ class TaskDefinition(Generic[P]):  # noqa: UP046
         """Returns a task to enqueue. The options are those of `NewTask`.
 
         With the default codec, the enqueue raises TypeError if a member of a union would arrive as
-        another of its classes, or if `JsonCodec` refuses the `metadata` of a dataclass.
+        another of its classes, or if `JsonCodec` refuses the `metadata` of a dataclass. An enum or
+        a NamedTuple may arrive as a plain value of its union, such as a `str`.
         """
         kind = get_origin(self.payload_type) or self.payload_type
         # An instance of a generic model need not have the class with the arguments.
