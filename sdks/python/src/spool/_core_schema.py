@@ -13,6 +13,7 @@ from ._dataclasses import resolve_hidden_types
 
 Schema = dict[str, object]
 
+RECORDS = ("model-fields", "typed-dict", "dataclass-args")
 # These members hold the user's values, which can look like schemas.
 _NO_SCHEMAS = ("default", "metadata", "config", "expected", "members", "custom_error_context")
 _CONFIG = ConfigDict(arbitrary_types_allowed=True)
@@ -59,7 +60,9 @@ def child(schema: Schema, name: str) -> Schema:
 
 def fields_of(schema: Schema) -> dict[str, Schema]:
     """The fields of a model, a TypedDict, a dataclass or a NamedTuple, by their names."""
-    fields = schema.get("fields") or {}
+    if schema["type"] not in (*RECORDS, "named-tuple"):
+        return {}
+    fields = schema["fields"]
     if isinstance(fields, dict):
         return fields
     return {str(each["name"]): each for each in cast(list[Schema], fields)}
@@ -85,7 +88,9 @@ def with_children(schema: Schema, change: Callable[[Schema], Schema]) -> Schema:
             if isinstance(member.get("type"), str):
                 return change(member)
             return {key: visit(item) for key, item in member.items()}
-        return type(member)(map(visit, member)) if isinstance(member, list | tuple) else member
+        if type(member) is list or type(member) is tuple:
+            return type(member)(map(visit, member))
+        return member
 
     return {name: each if name in _NO_SCHEMAS else visit(each) for name, each in schema.items()}
 

@@ -1,7 +1,8 @@
 """Has pydantic validate a parsed payload or result.
 
 Pydantic's own JSON parser rounds decimals. So pydantic gets Python values, and a copy of its schema
-that accepts the forms which values have in JSON.
+that accepts the forms which values have in JSON. A kind of schema that is not named here, such as
+one of a later pydantic, is passed on, and only the schemas inside it are adapted.
 """
 
 import re
@@ -18,6 +19,7 @@ from pydantic_core import CoreSchema, SchemaValidator, ValidationError
 from . import _json
 from ._annotations import field_hint, inherited_fields, name_of
 from ._core_schema import (
+    RECORDS,
     Schema,
     child,
     children,
@@ -35,7 +37,6 @@ from ._non_init_fields import with_non_init_fields
 from ._numbers import Position, with_decimals
 from ._writing import to_json
 
-_RECORDS = ("model-fields", "typed-dict", "dataclass-args")
 _SEES_INPUT = ("function-before", "function-wrap", "function-plain")
 _FROM_STRING = ("uuid", "date", "time", "datetime", "timedelta")
 # JSON has no instances of these, so pydantic's strict mode for Python would refuse every value.
@@ -134,7 +135,7 @@ def _with_extras(original: Schema, behavior: object = None) -> Schema:
     if "config" in original:
         behavior = child(original, "config").get("extra_fields_behavior")
     schema = with_children(original, partial(_with_extras, behavior=behavior))
-    if schema["type"] in _RECORDS and schema.get("extra_behavior", behavior) == "allow":
+    if schema["type"] in RECORDS and schema.get("extra_behavior", behavior) == "allow":
         schema.setdefault("extras_schema", {"type": "any"})
     return schema
 
@@ -148,8 +149,8 @@ def _adapt(original: Schema, context: _Context) -> Schema:
     is_strict = original.get("strict", context.is_strict)
     sees_input = kind in _SEES_INPUT or bool(original.get("custom_init"))
     inside = context._replace(
-        in_field=context.in_field or kind in _RECORDS,
-        in_union=kind == "union" or (context.in_union and kind not in _RECORDS),
+        in_field=context.in_field or kind in RECORDS,
+        in_union=kind == "union" or (context.in_union and kind not in RECORDS),
         in_model=context.in_model or is_model(original.get("cls")),
         # A validator gets what the one around it returns, unless a union is between them.
         in_validator=sees_input or (context.in_validator and "choices" not in original),
@@ -172,7 +173,7 @@ def _adapt(original: Schema, context: _Context) -> Schema:
         schema["strict"] = False
     if sees_input and not context.in_validator:
         return _before(Position([original], context.definitions).for_validator, schema)
-    if kind in _RECORDS:
+    if kind in RECORDS:
         _accept_written_names(schema)
     elif kind == "dataclass":
         cls = cast(type, schema["cls"])

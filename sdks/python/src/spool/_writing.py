@@ -33,8 +33,8 @@ from ._dataclasses import refuse_settings
 
 _Dump = Callable[[object], object]
 
-# Pydantic has serializers of its own for classes such as Sequence, Path and HttpUrl.
-_INTERNAL = ("pydantic._internal", "pydantic.networks")
+# Annotations such as Base64Bytes and PlainValidator bring serializers from these modules.
+_ANNOTATION_MODULES = ("pydantic.types", "pydantic.functional_validators")
 
 
 class _Held:
@@ -128,14 +128,19 @@ def _has_serializer(schema: Schema) -> bool:
     if is_model(schema.get("cls")) and "serialization" not in schema:
         return False
     function = child(schema, "serialization").get("function")
-    is_internal = str(getattr(function, "__module__", "")).startswith(_INTERNAL)
     return (
-        (function is not None and not is_internal)
+        (function is not None and not _is_built_in(function))
         or schema["type"] == "json"
         or "serialization_exclude" in schema
         or hasattr(schema.get("cls"), "__pydantic_config__")
         or any(map(_has_serializer, children(schema)))
     )
+
+
+def _is_built_in(serializer: object) -> bool:
+    """Pydantic has serializers of its own for classes such as Sequence, Path and HttpUrl."""
+    module = str(getattr(serializer, "__module__", ""))
+    return module.startswith("pydantic.") and module not in _ANNOTATION_MODULES
 
 
 def _dumper(schema: Schema, keeps_subclasses: bool) -> _Dump:
