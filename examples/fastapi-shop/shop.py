@@ -39,8 +39,7 @@ def charge(task: Task[Order]) -> str:
 @asynccontextmanager
 async def lifespan(_: FastAPI) -> AsyncIterator[None]:
     metadata.create_all(engine)
-    async with worker:
-        yield
+    yield
 
 
 app = FastAPI(lifespan=lifespan)

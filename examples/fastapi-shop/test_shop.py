@@ -6,7 +6,7 @@ import shop
 
 def test_charges_a_placed_order() -> None:
     fake = FakeClient(outbox=shop.outbox.rows(shop.engine))
-    with shop.worker.using(fake), TestClient(shop.app) as web:
+    with TestClient(shop.app) as web:
         web.post("/orders", json={"id": 7, "customer": "ann", "total": "19.90"})
 
     [task] = fake.outbox_rows(shop.Order)

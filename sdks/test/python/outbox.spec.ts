@@ -1,6 +1,8 @@
 // @slow It starts database servers, relays and web applications.
 // @builds @spool/cli
+import { once } from 'node:events';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { connect } from 'node:net';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { type JsonText, SpoolClient } from '@spool/client';
 import { Outbox } from '@spool/client/outbox';
@@ -85,6 +87,19 @@ describe.each(shopKinds.filter((kind, index) => index === 0 || kind === 'postgre
       await client().queues.put(queue, settings);
     };
 
+    /** Runs the guide's commands for the web server and the worker. */
+    const startShop = async () => {
+      const port = await findFreePort();
+      const startShown = (program: string) => {
+        const [command] = new RegExp(`${program} [^&\\n]*`).exec(shown('uvicorn'));
+        const script = `cd '${example}'; exec ${inVenv(command.replace('8000', `${port}`))}`;
+        return start(['bash', '-c', script], variables());
+      };
+      const [web, worker] = ['uvicorn', 'spool-worker'].map(startShown);
+      await Promise.all([web.untilPrinted('Uvicorn running'), worker.untilPrinted('has started')]);
+      return { port, web, worker };
+    };
+
     it(
       'relays exactly the committed tasks of each writer, in order',
       async () => {
@@ -112,23 +127,43 @@ describe.each(shopKinds.filter((kind, index) => index === 0 || kind === 'postgre
 
     it('charges an order of the shop beyond a lease and during its stop', async () => {
       await begin('orders', { keepaliveTimeoutMs: 2_000 });
-      const port = `${await findFreePort()}`;
-      const shop = start([inVenv('uvicorn'), '--app-dir', example, '--port', port, 'shop:app'], variables());
-      await shop.untilPrinted('Uvicorn running');
-      const place = () => run(folder(), ['bash', '-c', shown('curl').replace('8000', port)]);
+      const { port, worker } = await startShop();
+      const place = () => run(folder(), ['bash', '-c', shown('curl').replace('8000', `${port}`)]);
       expect([await place(), await place()]).toEqual(['null', 'Internal Server Error']);
       startRelay();
-      await shop.until('the handler', async () => (await tasksOf('orders'))[0]?.state === 'IN_PROGRESS');
+      await worker.until('the handler', async () => (await tasksOf('orders'))[0]?.state === 'IN_PROGRESS');
       // A task that has not reached its handler is released at a stop. A keepalive shows that it has.
       const leaseEnd = async () => (await tasksOf('orders'))[0]?.lease?.expiresAt;
       const first = await leaseEnd();
-      await shop.until('a keepalive', async () => (await leaseEnd()) !== first);
+      await worker.until('a keepalive', async () => (await leaseEnd()) !== first);
 
-      expect(await shop.end('SIGTERM')).toContain('Application shutdown complete');
+      expect(await worker.end('SIGTERM')).toContain('is stopping');
       expect(await tasksOf('orders')).toMatchObject([
         { state: 'COMPLETED', attempt: 1, result: { text: '"Charged 19.90"' } },
       ]);
       expect(await sql('SELECT charged FROM orders')).toEqual([{ charged: '19.90' }]);
+    });
+
+    it('takes no task of the shop after SIGTERM, although a request is still open', async () => {
+      await begin('orders');
+      const { port, web, worker } = await startShop();
+      const request = connect(port, '127.0.0.1').on('error', () => {});
+      request.write(
+        'POST /orders HTTP/1.1\r\nHost: shop\r\nContent-Length: 9\r\nExpect: 100-continue\r\n\r\n',
+      );
+      await once(request, 'data');
+
+      const webEnded = web.end('SIGTERM');
+      await Promise.all([worker.end('SIGTERM'), web.untilPrinted('Waiting for connections to close')]);
+      const payload = { id: 8, customer: 'bob', total: 1 };
+      const { id } = await client().tasks.enqueue('orders', { type: 'charge', payload });
+      // A worker inside the web server would take the task during this wait.
+      const task = await fetch(`${spool.url}/v1/tasks/${id}?waitMs=1000`, {
+        headers: { authorization: `Bearer ${spool.apiKey}` },
+      });
+      expect(await task.json()).toMatchObject({ state: 'ENQUEUED' });
+      request.destroy();
+      expect(await webEnded).toContain('Application shutdown complete');
     });
 
     it("runs the guide's code for Django and the DB-API", async () => {
