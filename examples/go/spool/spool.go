@@ -326,6 +326,8 @@ type Task struct {
 	JoinID      string
 	Join        json.RawMessage // The counts of a join, in its final task.
 
+	log         *slog.Logger // Nil in a test's own Task.
+	dropWarning sync.Once
 	mu          sync.Mutex
 	progress    json.RawMessage
 	lines       []object
@@ -335,11 +337,15 @@ type Task struct {
 }
 
 // Progress sets the value that the next keepalive reports. It returns an error
-// if the value is not JSON of at most 8 KiB.
+// if the value is not JSON of at most 8 KiB, and logs the first such error.
 func (t *Task) Progress(value any) error {
 	text, err := encode(value)
 	if err != nil || len(text) > 8<<10 {
-		return cmp.Or(err, errors.New("spool: the progress is larger than 8 KiB"))
+		err = cmp.Or(err, errors.New("spool: the progress is larger than 8 KiB"))
+		if t.log != nil {
+			t.dropWarning.Do(func() { t.log.Warn("A progress value is dropped", "error", textOf(err)) })
+		}
+		return err
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -750,6 +756,7 @@ func (w *Worker) dequeue(ctx context.Context, id string, most int, wait time.Dur
 			maxEnd:  sentAt.Add(cmp.Or(millis(response.MaxLeaseMs), 1<<62)),
 			nudge:   make(chan struct{}, 1),
 		}
+		t.log = l.log
 		if t.ThreadID == "" {
 			l.key = t.ID
 		}

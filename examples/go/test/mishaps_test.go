@@ -285,10 +285,15 @@ func TestSendsManyLogLinesAndRefusesLargeProgress(t *testing.T) {
 		for i := range 150 {
 			task.Logf("line %d \xff", i)
 		}
+		_ = task.Progress(strings.Repeat("x", 10_000))
 		return task.Progress(strings.Repeat("x", 9_000)) != nil, nil
 	}})
 	id := s.enqueue(spool.NewTask{})
 	s.check(string(s.read(id, 30_000).Result) == "true")
+	s.mu.Lock()
+	warnings := strings.Count(s.log.String(), "A progress value is dropped")
+	s.mu.Unlock()
+	s.check(warnings == 1, warnings)
 	var log struct{ Lines []struct{ Message string } }
 	s.call("GET", "tasks/"+id+"/logs", "", &log)
 	s.check(len(log.Lines) == 150 && log.Lines[149].Message == "line 149 \uFFFD", log)

@@ -198,3 +198,21 @@ def test_a_follow_up_in_the_same_queue_has_the_limit_key_of_its_origin():
 
     run = FakeClient().run(split, NewTask(0, limit_key="ann"))
     assert [task.limit_key for task in run.follow_ups()] == ["ann", "bob", None]
+
+
+def test_warns_once_for_each_task_whose_progress_is_dropped(caplog):
+    def report(task: Task[int]):
+        for size in range(9_000, 9_100):
+            task.progress("x" * size)
+        task.progress(object())
+        task.progress(100)
+
+    for number in range(2):
+        assert FakeClient().run(report, NewTask(number)).progress == [100]
+    assert sum("progress value" in line for line in caplog.messages) == 2
+
+
+@pytest.mark.parametrize(("queue", "error"), [(None, TypeError), ("", ValueError)])
+def test_refuses_a_worker_without_a_queue(queue, error):
+    with pytest.raises(error, match="queue"):
+        Worker(queue)

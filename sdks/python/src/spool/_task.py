@@ -108,13 +108,17 @@ class Task[P_co = object](TaskView[P_co]):
         self._attempt.cancellation.add(callback)
 
     def progress(self, value: object) -> None:
-        """Reports any value of up to 8 KiB. The worker sends the latest about once a second."""
+        """Reports any value of up to 8 KiB. The worker sends the latest about once a second.
+
+        A larger value is dropped, with one warning for the attempt.
+        """
         try:
             self._attempt.report_progress(
                 encode_checked(self._codec, "progress", value, _checks.PROGRESS_BYTES)
             )
         except (TypeError, ValueError) as error:
-            logger.warning("A progress value of task %s is dropped. %s", self.id, error)
+            if self._attempt.is_first_dropped_progress():
+                logger.warning("A progress value of task %s is dropped. %s", self.id, error)
 
     def log(self, message: str, level: _Level = "info") -> None:
         """Adds a line to the log that Spool keeps with the task."""

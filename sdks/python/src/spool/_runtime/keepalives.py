@@ -1,15 +1,15 @@
 """Extends the leases of a worker, and stops a handler before its lease can end."""
 
 import math
-from collections import deque
 from collections.abc import Callable, Collection
 from time import monotonic
 
 from .._checks import BATCH_ITEMS
 from .._endpoint import Call
 from .._errors import SpoolError
-from .._json import Fields, Raw
+from .._json import Fields
 from .._transport import Transport
+from .attempt_state import AttemptState
 from .background import Jobs, log
 from .lease import Lease
 from .outage_log import OutageLog
@@ -34,7 +34,7 @@ class Keepalives:
                 _abandon(lease, why, self._outages.affected)
             if lease.attempt and lease.attempt.progress and now >= lease.progress_at:
                 lease.progress_at = math.inf
-                self._jobs.spawn(self._send_progress(lease, lease.attempt.progress))
+                self._jobs.spawn(self._send_progress(lease, lease.attempt))
         if any(now >= lease.keepalive_at for lease in live):
             # Leases that are nearly due come along, so that many slots need few requests.
             due = [lease for lease in live if now >= lease.keepalive_at - lease.timeout / 6]
@@ -58,18 +58,19 @@ class Keepalives:
                     lease.keepalive_at, monotonic() + min(1, lease.timeout / 15)
                 )
 
-    async def _send_progress(self, lease: Lease, latest: deque[Raw]) -> None:
+    async def _send_progress(self, lease: Lease, attempt: AttemptState) -> None:
         """In a request of its own, so that a value that a gateway refuses endangers no lease."""
-        value = latest.pop()
+        value = attempt.progress.pop()
         try:
             await self._post([lease], progress=value)
             lease.progress_at = monotonic() + 1
         except SpoolError as failure:
             lease.progress_at = monotonic() + lease.timeout / 3
-            if not failure.transient:
+            if failure.transient:
+                if not attempt.progress:
+                    attempt.progress.append(value)
+            elif attempt.is_first_dropped_progress():
                 log("A progress value of task %s is dropped. %s", lease.id, failure)
-            elif not latest:
-                latest.append(value)
 
     async def _post(self, batch: list[Lease], **extras: object) -> None:
         sent_at = monotonic()

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -21,6 +22,7 @@ final class Attempt {
   private final List<Json> followUps = new ArrayList<>();
   private final boolean stopsAtOnce;
   private final Consumer<Json.Raw> onProgress;
+  private final AtomicBoolean hasDroppedProgress = new AtomicBoolean();
   private boolean ended;
   private volatile boolean hasPaused;
   private volatile boolean hasFinished;
@@ -45,6 +47,13 @@ final class Attempt {
   void report(Json.Raw value) {
     progress.set(value);
     onProgress.accept(value);
+  }
+
+  /** A handler can report progress in a loop, so only the first drop gets a warning. */
+  void dropProgress(String task, Exception reason) {
+    if (!hasDroppedProgress.getAndSet(true)) {
+      Log.warn("A progress value of " + task + " is dropped. " + reason.getMessage());
+    }
   }
 
   synchronized void addFollowUp(Json task) {

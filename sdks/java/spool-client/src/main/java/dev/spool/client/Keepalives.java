@@ -107,8 +107,7 @@ final class Keepalives {
           if (failure.isTransient()) {
             attempt.progress.compareAndSet(null, value);
           } else {
-            Log.warn(
-                "A progress value of task " + lease.id + " is dropped. " + failure.getMessage());
+            attempt.dropProgress("task " + lease.id, failure);
           }
         });
   }

@@ -55,12 +55,15 @@ public final class Task<P> extends TaskView<P> {
     attempt.cancellation.add(requireNonNull(action));
   }
 
-  /** Reports any value of up to 8 KiB. The worker sends the latest value about once a second. */
+  /**
+   * Reports any value of up to 8 KiB. The worker sends the latest value about once a second. A
+   * larger value is dropped, with one warning for the attempt.
+   */
   public void progress(Object value) {
     try {
       attempt.report(Json.checked("progress", codec.encode(value), Checks.PROGRESS_BYTES));
     } catch (IllegalArgumentException e) {
-      Log.warn("A progress value of " + this + " is dropped. " + e.getMessage());
+      attempt.dropProgress(toString(), e);
     }
   }
 

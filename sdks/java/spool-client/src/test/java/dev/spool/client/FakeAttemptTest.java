@@ -35,6 +35,34 @@ class FakeAttemptTest {
   }
 
   @Test
+  void warnsOnceForEachTaskWhoseProgressIsDropped() {
+    try (var logged = new Logged()) {
+      for (int i = 0; i < 2; i++) {
+        var run =
+            spool.run(
+                COUNT.task(i),
+                Integer.class,
+                task -> {
+                  for (int size = 9_000; size < 9_100; size++) {
+                    task.progress("x".repeat(size));
+                  }
+                  task.progress(100);
+                  return null;
+                });
+        assertThat(run.progress(Integer.class)).containsExactly(100);
+      }
+      Log.flush();
+      assertThat(logged.lines).filteredOn(line -> line.contains("progress value")).hasSize(2);
+    }
+  }
+
+  @Test
+  void refusesAWorkerWithoutAQueue() {
+    assertThatThrownBy(() -> spool.worker(null)).hasMessage("queue");
+    assertThatThrownBy(() -> spool.worker("")).hasMessageContaining("is not a queue name");
+  }
+
+  @Test
   void cancelsBeforeAndDuringARun() {
     assertThat(
             spool

@@ -156,6 +156,16 @@ class HandlerScannerTest {
     }
   }
 
+  static class EmptyQueue {
+    @SpoolHandler(queue = "${shop.queue:}")
+    public void send() {}
+  }
+
+  static class NullQueue {
+    @SpoolHandler(queue = "#{null}")
+    public void send() {}
+  }
+
   private static final TaskDefinition<Integer> MAIL = TaskDefinition.of("q", "t", Integer.class);
 
   private static List<String> warningsOf(Class<?> application, Consumer<FakeSpool> test) {
@@ -176,6 +186,19 @@ class HandlerScannerTest {
 
   private static void expectSent(FakeSpool spool) {
     assertThat(spool.run("q", NewTask.of("t", 1)).result(String.class)).isEqualTo("sent");
+  }
+
+  @Test
+  void refusesAQueueThatResolvesToNothing() {
+    Map.of(EmptyQueue.class, "is not a queue name", NullQueue.class, "is null")
+        .forEach((handler, reason) ->
+            Applications.withFake("Jackson")
+                .withUserConfiguration(handler)
+                .run(context ->
+                    assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining(handler.getName())
+                        .hasStackTraceContaining(reason)));
   }
 
   @Test
