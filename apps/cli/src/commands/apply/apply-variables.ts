@@ -28,7 +28,7 @@ export const unexpandedSecretIssue = `This is a $NAME or $(NAME) that nothing ha
 /** The warning for a secret that seems to expect the replacement of a variable. It does not repeat the secret. */
 export const findVariableWarning = (value: unknown, path: Path): string | null =>
   typeof value === 'string' && secretSetting.test(path.join('.')) && variableInSecret.test(value)
-    ? `Variables in a string are not replaced: the string is stored and sent as it is. ${readAdvice}`
+    ? `Variables in a string are not replaced. ${readAdvice}`
     : null;
 
 /** The secret that `{ env: NAME }` stands for; null for any other value, and for a setting that is no secret. */

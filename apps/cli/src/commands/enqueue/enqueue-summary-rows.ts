@@ -53,7 +53,8 @@ const significantDigits = (cell: string): number =>
 class Column {
   filled = 0;
   isComplete = true;
-  numbers = 0;
+  #numbers = 0;
+  #largest = 0;
   #sums: readonly [number, number] = [0, 0];
 
   add(cell: string): void {
@@ -62,19 +63,26 @@ class Column {
     this.filled += 1;
     const values = valuesOf(cell);
     if (values === null) return;
-    this.numbers += 1;
+    this.#numbers += 1;
+    this.#largest = Math.max(this.#largest, Math.abs(values[0]));
     this.#sums = [this.#sums[0] + values[0], this.#sums[1] + values[1]];
+  }
+
+  /** Whether a sum would hardly be chance. Among zeros or refunds, a repeated price is also the sum. */
+  isTelling(cell: string): boolean {
+    const repeatsLargest = Math.abs(valuesOf(cell)?.[0] ?? 0) === this.#largest;
+    return this.#numbers >= 3 && significantDigits(cell) >= 3 && !repeatsLargest;
   }
 
   /** Each row may differ by `rounding`, because a spreadsheet adds its numbers before it rounds them. */
   hasSum(cell: string, rounding: number): boolean {
     // The third of the row numbers 1, 2, 3 is the sum of the others by chance.
-    if (this.numbers < 2 || (this.numbers === 2 && cell === '3')) return false;
+    if (this.#numbers < 2 || (this.#numbers === 2 && cell === '3')) return false;
     const values = valuesOf(cell) ?? [0, 0];
     return this.#sums.some((sum, form) => {
       const value = values[form] ?? 0;
       const size = Math.abs(value);
-      const slack = thousandsMarks[form]?.test(cell) === true ? 0 : rounding * this.numbers;
+      const slack = thousandsMarks[form]?.test(cell) === true ? 0 : rounding * this.#numbers;
       return value !== 0 && Math.abs(sum - value) <= Math.min(slack, size * maxRoundingShare) + size * 1e-11;
     });
   }
@@ -214,8 +222,7 @@ export class SummaryRows {
     const isLabelled = totalLabel.test(first);
     return this.#columns.findIndex((column, place) => {
       const cell = cells[place] ?? '';
-      if (isLabelled || (hasOnlyGap && column.numbers >= 3 && significantDigits(cell) >= 3))
-        return column.hasSum(cell, cent);
+      if (isLabelled || (hasOnlyGap && column.isTelling(cell))) return column.hasSum(cell, cent);
       return first === '' && column.hasSum(cell, 0);
     });
   }
