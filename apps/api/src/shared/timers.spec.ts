@@ -14,6 +14,7 @@ it('The times that tests can set have their values for production', () => {
     connectionBackoffMs: 100,
     lockedLeaseMs: 6_000,
     lockedBesideExtendedMs: 1_000,
+    keptJoinsMs: 60_000,
     stuckLimitsMs: 2_000,
     promptFactsMs: 300,
     maxSharedReadMs: 5_000,

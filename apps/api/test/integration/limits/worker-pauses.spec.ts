@@ -63,8 +63,8 @@ describe('L12: a worker that pauses the key of its task', () => {
 
   it('stores the reason without the password of a URL', async () => {
     const { queue, tasks } = await hold(['a']);
-    await pause(tasks[0], { reason: '429 from https://app:s@host/'.padEnd(limits.reasonCharacters, 'x') });
-    const reason = '429 from https://app:***@host/'.padEnd(limits.reasonCharacters, 'x');
+    await pause(tasks[0], { reason: '429 from https://app:s@host/ '.padEnd(limits.reasonCharacters, 'x') });
+    const reason = '429 from https://app:***@host/ '.padEnd(limits.reasonCharacters, 'x');
     expect(await overridesOf(queue)).toMatchObject([{ pause: { reason } }]);
     expect(await auditOf(queue)).toMatchObject([{ reason }]);
   });
