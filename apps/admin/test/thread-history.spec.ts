@@ -110,11 +110,29 @@ describe('R35: the history of a thread', () => {
     );
     await expectCount(page.locator(`a[href$="/tasks/${dropped}"], a[href$="/tasks/${deleted}"]`), 0);
     const all = entriesOf(await client.threads.history(account, { limit: 100 }));
-    expect(await download(page, /^CSV/)).toBe(
+    const file = await download(page, /^CSV/);
+    expect(file).toMatch(/^.*completeForQueues"?,"?completeSince"?\r?\n/);
+    expect(file.replaceAll(/,[^,\n]*,[^,\r\n]*(?=\r?\n)/g, '')).toBe(
       `\ufeff${historyCsvHeader}${all.map((entry) => historyLineOf(entry, 'csv')).join('')}`,
     );
     await stage.open(pathOf(account));
-    await expectSoundPage(page, 'The history is complete since');
+    await expectSoundPage(page, 'the history is complete since');
+  });
+
+  it('names the queues for which it is complete, on the page and in its export', async () => {
+    const { client } = stage;
+    const threadId = 'spanning';
+    await makeThread(threadId, 1);
+    await client.queues.put('forgetful', { retention: { completedMs: 0 } });
+    await complete('spanning');
+    await enqueue(client, 'forgetful', { threadId, payload: 1 });
+    await complete('forgetful');
+    const page = await stage.open(pathOf(threadId));
+    await expectText(page, '1 completed, 0 did not. For queue spanning, the history is complete since');
+    expect(JSON.parse(await download(page, /^JSON Lines/))).toMatchObject({
+      completeForQueues: ['spanning'],
+      completeSince: expect.stringMatching(/^\d{4}-/),
+    });
   });
 
   it('follows a restart, a deletion and a restore while it is open', async () => {

@@ -34,7 +34,9 @@ describe('The command line: the history of a thread', () => {
   it('has the summary, and attempts and events in one table', async () => {
     const { queue, threadId, ids, newId } = await makeThread();
     const [summary, ...table] = (await run('threads', 'history', threadId)).stdout.trimEnd().split('\n');
-    expect(summary).toMatch(/^2 completed, 1 did not, 1 death led to a restart\. .* complete since \d{4}-/);
+    expect(summary).toMatch(
+      /^2 completed, 1 did not, 1 death led to a restart\. For queue \S+, the history is complete since \d{4}-/,
+    );
     expect(table.map((line) => line.split(/ {2,}/).filter((cell) => !/^$|^\d{4}-/.test(cell)))).toEqual([
       ['STARTED', 'ENDED', 'TASK', 'QUEUE', 'TRY', 'WHO', 'WHAT', 'WHY'],
       [newId, queue, '1', 'worker-1', 'completed'],

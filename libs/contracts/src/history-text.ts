@@ -27,6 +27,21 @@ export const describeHistory = ({ completed, notCompleted, restarted, isAtLeast 
     ...(restarted === 0 ? [] : [`${counted(restarted, 'death')} led to a restart`]),
   ].join(', ');
 
+const namedQueues = 5;
+
+/** The queues for which a summary holds, such as "queues billing and orders". */
+export const describeHistoryQueues = ({ queues = [], ...counts }: HistorySummary): string => {
+  const isEmpty = counts.completed + counts.notCompleted + counts.restarted === 0;
+  if (queues.length === 0) return 'the queues of its entries';
+  if (isEmpty && queues.length > namedQueues)
+    return `the ${formatCount(queues.length)} queues that you can read`;
+  return `${queues.length === 1 ? 'queue' : 'queues'} ${new Intl.ListFormat('en-GB').format(queues)}`;
+};
+
+/** The sentence on what a history covers, up to its time. */
+export const describeCoverage = (summary: HistorySummary): string =>
+  `For ${describeHistoryQueues(summary)}, the history is complete since`;
+
 /** An attempt or an event as one flat record of an export. */
 export const historyRecordOf = (entry: HistoryEntry) => {
   const [run, event] = 'kind' in entry ? [undefined, entry] : [entry, undefined];
@@ -67,13 +82,27 @@ const columns = [
   'until',
 ] as const satisfies readonly (keyof ReturnType<typeof historyRecordOf>)[];
 
+const coverageColumns = ['completeForQueues', 'completeSince'] as const;
+
 /** The first line of a history in CSV. */
 export const historyCsvHeader = markedCsvLine(columns);
 
-/** One line of an export, with its line break. */
-export const historyLineOf = (entry: HistoryEntry, format: 'csv' | 'jsonl'): string => {
+/** The first line of a history in CSV whose lines have a summary. */
+export const coveredHistoryCsvHeader = markedCsvLine([...columns, ...coverageColumns]);
+
+/** One line of an export, with its line break. With `summary`, the line also says what the history covers. */
+export const historyLineOf = (
+  entry: HistoryEntry,
+  format: 'csv' | 'jsonl',
+  summary?: HistorySummary,
+): string => {
   const record = historyRecordOf(entry);
-  return format === 'csv'
-    ? markedCsvLine(columns.map((name) => record[name]))
-    : `${JSON.stringify(record)}\n`;
+  const coverage = summary && {
+    completeForQueues: summary.queues ?? [],
+    completeSince: summary.completeSince,
+  };
+  if (format === 'jsonl') return `${JSON.stringify({ ...record, ...coverage })}\n`;
+  const further =
+    coverage === undefined ? [] : [coverage.completeForQueues.join(' '), coverage.completeSince];
+  return markedCsvLine([...columns.map((name) => record[name]), ...further]);
 };

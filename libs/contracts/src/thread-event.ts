@@ -62,7 +62,13 @@ export const historySummary = z.object({
     .describe('The dead tasks that were restarted. Each restart counts as a task of its own.'),
   isAtLeast: z.boolean().describe('True if Spool has stopped counting, so that there may be more.'),
   completeSince: timestampOut.describe(
-    'Every task that has left the thread since this time is in the history, unless it was erased. The time follows from the upgrade that began the history, and from `retention.completedMs` of the queues that the history names.',
+    'Every task of `queues` that has left the thread since this time is in the history, unless it was erased. The time follows from the upgrade that began the history, and from the `retention.completedMs` that those queues have had.',
   ),
+  queues: z
+    .array(queueName)
+    .optional()
+    .describe(
+      'The queues for which the summary holds: those with entries, or all that were searched if there is no entry. The thread may have had tasks in another queue that has deleted them, or that you cannot read.',
+    ),
 });
 export type HistorySummary = z.infer<typeof historySummary>;

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { useElementSize } from '@mantine/hooks';
-import { describeHistory, type ThreadRun } from '@spool/contracts';
+import { describeCoverage, describeHistory, type ThreadRun } from '@spool/contracts';
 import { useRouter } from '@tanstack/react-router';
 import {
   useEffect,
@@ -493,7 +493,7 @@ const Summary = ({ history: { summary } }: Pick<HistorySectionProps, 'history'>)
       <>
         <strong>{describeHistory(summary)}.</strong>{' '}
         <span className="faint">
-          The history is complete since <AbsoluteTime at={summary.completeSince} />.
+          {describeCoverage(summary)} <AbsoluteTime at={summary.completeSince} />.
         </span>
       </>
     )}

@@ -1,5 +1,13 @@
 import { Button } from '@mantine/core';
-import { counted, entriesOf, type ExportFormat, historyCsvHeader, historyLineOf } from '@spool/contracts';
+import {
+  counted,
+  coveredHistoryCsvHeader,
+  describeHistoryQueues,
+  entriesOf,
+  type ExportFormat,
+  historyLineOf,
+  type HistorySummary,
+} from '@spool/contracts';
 import { IconChevronDown } from '@tabler/icons-react';
 import type { ThreadKey } from '../../api/threads.js';
 import { readWholeList } from '../../api/whole-list.js';
@@ -15,21 +23,26 @@ const formats: readonly { readonly format: ExportFormat; readonly label: string 
 const fileNameOf = (threadId: string, format: ExportFormat): string =>
   `history-${threadId.slice(0, 60).replaceAll(/[^\p{L}\p{N}_.-]+/gu, '-')}.${format}`;
 
-const exportHistory = ({ threadId, queue }: ThreadKey, format: ExportFormat): Promise<boolean> =>
-  exportFile({
+const exportHistory = ({ threadId, queue }: ThreadKey, format: ExportFormat): Promise<boolean> => {
+  let summary: HistorySummary | undefined;
+  return exportFile({
     fileName: fileNameOf(threadId, format),
     selection: [threadId, queue],
-    csvHeader: format === 'csv' ? historyCsvHeader : undefined,
+    csvHeader: format === 'csv' ? coveredHistoryCsvHeader : undefined,
     read: (signal) =>
       readWholeList(async (api, page, options) => {
-        const history = await api.threads.history(threadId, { queue, ...page }, options);
+        const history = await api.threads.history(threadId, { queue, summary: true, ...page }, options);
+        summary ??= history.summary;
         return { items: entriesOf(history), nextCursor: history.nextCursor };
       }, signal),
-    lineOf: (entry) => historyLineOf(entry, format),
-    describeCount: (count) => counted(count, 'entry', 'entries'),
+    lineOf: (entry) => historyLineOf(entry, format, summary),
+    describeCount: (count) =>
+      counted(count, 'entry', 'entries') +
+      (summary === undefined ? '' : ` of ${describeHistoryQueues(summary)}`),
   });
+};
 
-/** Downloads the whole history of a thread, also what the page has not loaded. */
+/** Downloads all entries of a thread's history, also those that the page has not loaded. */
 export const HistoryExport = ({ thread }: { readonly thread: ThreadKey }) => (
   <PopoverList
     renderButton={(onToggle) => (

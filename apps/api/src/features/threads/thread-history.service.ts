@@ -1,11 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import {
-  type HistoryByThreadQuery,
-  type HistorySummary,
-  limits,
-  type ThreadHistory,
-  type ThreadRun,
-} from '@spool/contracts';
+import { type HistoryByThreadQuery, limits, type ThreadHistory, type ThreadRun } from '@spool/contracts';
 import { earliestArrival, type Overtake, overtakeOf, type Turn } from '@spool/thread-engine';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -15,14 +9,8 @@ import { Cursors, idValue, numberValue, timeValue } from '../../shared/cursor.js
 import { listedCauseOf } from '../../shared/listed-cause.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { listOwnQueues, type QueueRecord, threadScopeNamed } from '../../store/queues/queues.js';
-import { readUnrecordedUntilMs } from '../../store/queues/shard-blocks.js';
-import { readClock } from '../../store/sql/clock.js';
 import { selectThreadMembers } from '../../store/tasks/task-views.js';
-import {
-  countEndings,
-  selectThreadEvents,
-  type ThreadEventRecord,
-} from '../../store/threads/thread-events.js';
+import { selectThreadEvents, type ThreadEventRecord } from '../../store/threads/thread-events.js';
 import {
   latestRun,
   newestFirst,
@@ -35,6 +23,7 @@ import {
 import { readThreadParts, type ThreadPart } from '../../store/threads/thread-scopes.js';
 import { threadKeyOf } from '../../store/threads/threads.js';
 import { readEventPresenter } from './event-presenter.js';
+import { readSummary } from './history-summary.js';
 
 /** Reads the history of a thread: its runs and its events (R35). */
 @Injectable()
@@ -110,24 +99,6 @@ const lastOfPage = (
     ...(events.length > limits.listItems ? events.slice(limits.listItems - 1, limits.listItems) : []),
   ];
   return ends.sort((left, right) => newestFirst(placeOf(left), placeOf(right)))[0];
-};
-
-const readSummary = async (
-  sql: Sql,
-  parts: readonly ThreadPart[],
-  queues: ReadonlyMap<number, QueueRecord>,
-): Promise<HistorySummary> => {
-  const [{ queueIds, ...counts }, unrecordedUntilMs, nowMs] = await Promise.all([
-    countEndings(sql, parts),
-    readUnrecordedUntilMs(sql),
-    readClock(sql),
-  ]);
-  // An empty history does not tell the queues of its thread, so the shortest retention of all applies.
-  const keptMs = (queueIds.length > 0 ? queueIds : parts.flatMap((part) => part.queueIds)).flatMap(
-    (id) => queues.get(id)?.configuration.retention.completedMs ?? [],
-  );
-  const sinceMs = Math.max(unrecordedUntilMs, nowMs - Math.min(...keptMs));
-  return { ...counts, completeSince: isoTime(Math.min(nowMs, sinceMs)) };
 };
 
 /** Where a run or an event stands in a thread's history. A run in progress has no end time, so it comes before all. */

@@ -261,6 +261,16 @@ describe('The history of a thread', () => {
     await spool.database.write((sql) => takeFreeBlock(sql, newHolder()));
     expect(await ageOf()).toBeCloseTo(1, 1);
   });
+
+  it('is not complete for longer because its retention was raised, and names its queues', async () => {
+    const { queue, threadId, complete } = await makeThread(1, { retention: { completedMs: hourMs / 2 } });
+    await complete();
+    await here.call('PATCH', `/v1/queues/${queue}`, { retention: { completedMs: 24 * hourMs } });
+    await here.makeQueue({ retention: { completedMs: 0 } });
+    const { summary } = await historyOf(threadId);
+    expect((Date.now() - Date.parse(summary.completeSince)) / hourMs).toBeCloseTo(0.5, 1);
+    expect(summary.queues).toEqual([queue]);
+  });
 });
 
 describe('An erasure', () => {

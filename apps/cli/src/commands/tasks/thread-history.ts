@@ -1,6 +1,7 @@
 /** Prints and exports the history of a thread, in the order and the words of the console. */
 import {
   counted,
+  describeCoverage,
   describeEventActor,
   describeEventKind,
   describeHistory,
@@ -75,7 +76,7 @@ const columns: readonly Column<HistoryEntry>[] = [
 ];
 
 const describeSummary = (summary: HistorySummary): string =>
-  `${describeHistory(summary)}. The history is complete since ${formatTime(summary.completeSince)}.`;
+  `${describeHistory(summary)}. ${describeCoverage(summary)} ${formatTime(summary.completeSince)}.`;
 
 /** Prints the newest page of a history, for a command that has no options to page it. */
 export const printFirstPage = async ({ output }: CommandContext, page: ThreadHistory): Promise<void> => {
