@@ -120,8 +120,33 @@ describe('joins', () => {
     await stage.open(`/joins/${join.id}`);
     await page.getByRole('button', { name: 'Run the final task anyway' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Run the final task' }).click();
-    await expectShown(page.getByText('Its tasks have ended, and the final task was enqueued.'));
+    await expectShown(page.getByText('This join was forced'));
     expect(await tasks.takeOne(queue)).toMatchObject({ payload: 2 });
+  });
+
+  it('say what became of a task that is gone or forwarded, and offer only what can work', async () => {
+    const fail = async (queue: string) => tasks.fail([await tasks.takeOne(queue)], { retryable: false });
+    const forward = { mode: 'forward', queue: await tasks.makeQueue() } as const;
+    const cases = [
+      [{ deadLetter: { mode: 'discard' } }, fail, '1 task was discarded', 0],
+      [{ deadLetter: forward }, fail, '1 forwarded task', 1],
+      [{}, async (queue) => tasks.delete([(await tasks.takeOne(queue)).id]), '1 task was deleted', 0],
+    ];
+    for (const [settings, end, text, links] of cases) {
+      const queue = await tasks.makeQueue(settings);
+      const { join } = await stage.client.tasks.enqueueJoin(queue, [{ payload: 1 }], {
+        task: { payload: 2 },
+      });
+      await end(queue);
+      const page = await stage.open(`/joins/${join.id}`);
+      await expectShown(fact(page, 'Did not complete').getByText(text, { exact: true }));
+      await expectCount(fact(page, 'Did not complete').getByRole('link'), links);
+      await expectShown(page.getByRole('button', { name: 'Run the final task anyway' }));
+      await expectCount(page.getByRole('button', { name: /^Rest(art|ore)/ }), 0);
+      if (links === 0) continue;
+      await page.getByRole('link', { name: text }).click();
+      await expectRowCount(page, 'Tasks', 1);
+    }
   });
 
   it('are deleted while they are open', async () => {

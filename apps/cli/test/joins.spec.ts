@@ -59,7 +59,9 @@ describe('The command line: joins', () => {
     await bulk('restore');
     expect(await cli.run(['joins', 'close', join.id, '--yes'])).toMatchObject({ code: 1 });
     await bulk('cancel');
-    expect((await cli.run(['joins', 'explain', join.id])).stderr).toContain(`spool joins close ${join.id}`);
+    expect((await cli.run(['joins', 'explain', join.id])).stderr).toContain(
+      `: 1 cancelled task. Restore its cancelled tasks, or run its final task anyway: spool joins close ${join.id}`,
+    );
     expect(await cli.run(['joins', 'close', join.id])).toMatchObject({ code: 2 });
     expect(await cli.json('joins', 'close', join.id, '--yes')).toMatchObject({ state: 'closed' });
     expect(await tasks.takeOne(queue)).toMatchObject({ type: 'summary' });

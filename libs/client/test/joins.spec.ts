@@ -64,6 +64,7 @@ describe('A join in memory', () => {
     expect((await joins.list({ state: 'closed' })).items).toMatchObject([{ id, taskId: finals[0]?.id }]);
     expect((await tasks.list({ joinId: id })).items).toHaveLength(3);
     await expect(joins.delete(id)).rejects.toMatchObject({ code: 'conflict' });
+    await memory.client.tasks.delete((await joins.get(id)).taskId);
     memory.advance(400 * 86_400_000);
     await expect(joins.get(id)).rejects.toMatchObject({ code: 'join_not_found' });
   });
@@ -104,7 +105,7 @@ describe('A join in memory', () => {
     },
   );
 
-  it('keeps its completed tasks while it is open, and for their retention after its end', async () => {
+  it('keeps its completed tasks while it is open, and for their retention after the end of its final task', async () => {
     const { id, ids } = await open(['fine', 'deleted']);
     await memory.client.tasks.delete(ids[1]);
     await work(failWrong);
@@ -113,7 +114,16 @@ describe('A join in memory', () => {
       return memory.tasks('invoices').length;
     };
     expect([countAfter(3), finalCounts()]).toEqual([1, []]);
-    await memory.client.joins.close(id);
+    expect(await memory.client.joins.close(id)).toMatchObject({ forced: true });
+    const { tasks, deadTasks } = memory.client;
+    const take = async () => (await tasks.dequeue('mail', { workerId: 'test' })).tasks[0];
+    const first = await take();
+    await tasks.fail(first.id, { leaseToken: first.leaseToken, error: { message: 'No.' }, retryable: false });
+    expect(countAfter(3)).toBe(1);
+    await deadTasks.restart({ ids: [first.id] });
+    expect(countAfter(3)).toBe(1);
+    const second = await take();
+    await tasks.complete(second.id, { leaseToken: second.leaseToken });
     expect([countAfter(0.5), countAfter(0.5)]).toEqual([1, 0]);
   });
 

@@ -19,6 +19,7 @@ export * from './history-entries.js';
 export * from './history-text.js';
 export * from './idempotency-key.js';
 export * from './join.js';
+export * from './join-text.js';
 export * from './json.js';
 export * from './lease.js';
 export * from './limit-key.js';

@@ -28,6 +28,10 @@ export const join = z.object({
     .describe(
       'How many tasks keep the join open because they were cancelled, deleted before their end, forwarded or discarded. Absent if there are none.',
     ),
+  forced: z
+    .literal(true)
+    .optional()
+    .describe('Present if an operator has closed the join while it was blocked.'),
   finalTask: z
     .object({ queue: queueName.nullable(), type: z.string().nullable(), threadId: z.string().nullable() })
     .describe(

@@ -1,7 +1,8 @@
-import type { Join } from '@spool/contracts';
+import { type Join, readJoinEndings } from '@spool/contracts';
 import { client, idOf, useChange, useRead } from './client.js';
 import { useLiveList } from './live/live-list.js';
 import type { LiveScope } from './live/live-updates.js';
+import { useSession } from './session.js';
 
 /** The tasks of a join can be in any queue. */
 const members: LiveScope = { changes: ['tasks', 'dead-tasks'] };
@@ -29,6 +30,21 @@ export const useJoinExplanation = (id: string) =>
     changes: ['tasks', 'dead-tasks', 'queues'],
     minIntervalMs: 3_000,
   });
+
+/** What became of the tasks of a join that did not complete. That takes lists, so changes are collected. */
+export const useJoinEndings = (id: string) => {
+  const seesAll = useSession().data?.queues.includes('*') === true;
+  return useRead(
+    ['joins', 'endings', id, seesAll],
+    async (options) =>
+      readJoinEndings(
+        await client.joins.get(id, options),
+        (query) => client.tasks.list(query, options),
+        seesAll,
+      ),
+    { minIntervalMs: 3_000, ...members },
+  );
+};
 
 /** Enqueues the final task of a blocked join. */
 export const useCloseJoin = (id: string) => useChange(() => client.joins.close(id));

@@ -33,14 +33,23 @@ const progressOf = (store: Store, join: JoinRecord): JoinProgress => {
 const close = (store: Store, join: JoinRecord): void => {
   const { id, name } = join;
   const counts = countsOf(store, join);
+  const wasForced = isJoinBlocked(progressOf(store, join));
   const task = insert(store, join.finalQueue, join.finalTask, { join: { id, name, counts } });
-  join.end = { atMs: store.nowMs, taskId: task.id, counts };
+  join.end = { atMs: store.nowMs, taskId: task.id, counts, wasForced, latestTask: task, keptFromMs: null };
 };
 
-/** Enqueues the final task of each join whose work is done (J2). */
+const watchFinalTask = (store: Store, end: NonNullable<JoinRecord['end']>): void => {
+  end.latestTask = store.tasks.get(end.latestTask.links.restartedAs ?? '') ?? end.latestTask;
+  const task = store.find(end.latestTask.id);
+  const isInUse = task !== undefined && (isLive(task.state) || isInDlq(task));
+  end.keptFromMs = isInUse ? null : (end.keptFromMs ?? store.nowMs);
+};
+
+/** Enqueues the final task of each join whose work is done (J2), and follows it to its end (J5). */
 export const closeJoins = (store: Store): void => {
   for (const join of store.joins.values())
-    if (join.end === null && isJoinOver(progressOf(store, join))) close(store, join);
+    if (join.end !== null) watchFinalTask(store, join.end);
+    else if (isJoinOver(progressOf(store, join))) close(store, join);
 };
 
 const openJoin = (store: Store, queue: QueueRecord, tasks: readonly NewTask[], given: NewJoin) => {
@@ -80,6 +89,7 @@ const toJoin = (store: Store, join: JoinRecord): Join => {
     counts: end?.counts ?? countsOf(store, join),
     blocked: (progress && isJoinBlocked(progress)) || undefined,
     abandoned: (progress && countAbandoned(progress)) || undefined,
+    forced: end?.wasForced === true || undefined,
     finalTask: {
       queue: join.finalQueue.name,
       type: finalTask.type ?? null,
@@ -92,7 +102,7 @@ const toJoin = (store: Store, join: JoinRecord): Join => {
 };
 
 const isKept = ({ nowMs }: Store, { queue, end }: JoinRecord): boolean =>
-  end === null || end.atMs + queue.configuration.retention.completedMs > nowMs;
+  (end?.keptFromMs ?? Infinity) + queue.configuration.retention.completedMs > nowMs;
 
 const joinOf = (store: Store, id: string): JoinRecord => {
   const join = store.joins.get(id);

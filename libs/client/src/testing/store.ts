@@ -171,7 +171,16 @@ export interface JoinRecord {
   readonly createdAtMs: number;
   /** The tasks of the join, including those that were deleted or are past their retention. */
   readonly members: TaskRecord[];
-  end: { readonly atMs: number; readonly taskId: string; readonly counts: JoinCounts } | null;
+  end: {
+    readonly atMs: number;
+    readonly taskId: string;
+    readonly counts: JoinCounts;
+    readonly wasForced: boolean;
+    /** The final task, or its latest restart. */
+    latestTask: TaskRecord;
+    /** From when the join's retention counts. Null while its final task is live or dead (J5). */
+    keptFromMs: number | null;
+  } | null;
 }
 
 /** The outcome of one scheduled run. */
@@ -382,7 +391,9 @@ export class Store {
   #isKeptByJoin({ links: { joinId = '' }, queue }: TaskRecord): boolean {
     const join = this.joins.get(joinId);
     const { completedMs } = queue.configuration.retention;
-    return join !== undefined && completedMs > 0 && (join.end?.atMs ?? Infinity) + completedMs > this.nowMs;
+    return (
+      join !== undefined && completedMs > 0 && (join.end?.keptFromMs ?? Infinity) + completedMs > this.nowMs
+    );
   }
 
   #promote(task: TaskRecord): void {

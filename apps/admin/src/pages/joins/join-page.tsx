@@ -1,12 +1,12 @@
 import { Box } from '@mantine/core';
 import { counted, formatCount, type Join } from '@spool/contracts';
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
-import { useCloseJoin, useDeleteJoin, useJoin } from '../../api/joins.js';
+import { useCloseJoin, useDeleteJoin, useJoin, useJoinEndings } from '../../api/joins.js';
 import { useMissingPermission } from '../../api/session.js';
 import { QueueLink, TaskLink, ThreadLink } from '../../features/addresses/links.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { BulkMenu } from '../../features/operations/bulk-menu.js';
-import { QueryResult } from '../../features/reads/query-result.js';
+import { FactSkeletons, PartResult, QueryResult } from '../../features/reads/query-result.js';
 import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
 import { Facts, Page, PageActions, Section } from '../../ui/page/page.js';
 import { UntrustedText } from '../../ui/text/text.js';
@@ -14,10 +14,12 @@ import { RelativeTime } from '../../ui/time/time.js';
 import { JoinCauses } from './join-causes.js';
 import { JoinBadge, JoinBar, type JoinProps } from './join-progress.js';
 
-const describeWait = ({ state, counts, waitForDead, blocked, abandoned }: Join): string => {
+const describeWait = ({ state, counts, waitForDead, blocked, abandoned, forced }: Join): string => {
+  if (forced === true || (state === 'closed' && waitForDead && counts.dead > 0))
+    return `This join was forced: an operator ran the final task, although ${counted(counts.dead + counts.removed, 'task')} had not completed.`;
   if (state === 'closed') return 'Its tasks have ended, and the final task was enqueued.';
   if (abandoned !== undefined)
-    return `${counted(abandoned, 'task')} ended without completing, so this join does not close by itself. Restore its cancelled tasks, delete the join, or run the final task anyway once no task is live.`;
+    return `${counted(abandoned, 'task')} ended without completing, so this join does not close by itself. You can delete the join, or run the final task anyway${counts.live > 0 ? ' once no task is live' : ''}.`;
   if (blocked === true)
     return 'Only dead tasks keep this join open. Spool enqueues the final task once they are deleted, or restarted and completed.';
   if (counts.live === 0) return 'Its tasks have ended, and the final task is about to be enqueued.';
@@ -36,16 +38,26 @@ const MembersLink = ({ join: { id }, state, children }: MembersLinkProps) => (
   </Link>
 );
 
+const Endings = ({ join }: JoinProps) => (
+  <PartResult name="Tasks that did not complete" query={useJoinEndings(join.id)}>
+    {(endings) =>
+      endings.map(({ state, text }) => (
+        <div key={text}>
+          {state === null ? (
+            text
+          ) : (
+            <MembersLink join={join} state={state.toLowerCase()}>
+              {text}
+            </MembersLink>
+          )}
+        </div>
+      ))
+    }
+  </PartResult>
+);
+
 const Members = ({ join }: JoinProps) => {
   const { live, completed, dead, removed } = join.counts;
-  const linked = (count: number, state: string) =>
-    count === 0 ? (
-      0
-    ) : (
-      <MembersLink join={join} state={state}>
-        {counted(count, `${state} task`)}
-      </MembersLink>
-    );
   return (
     <Section title="Tasks" aside={<MembersLink join={join}>All tasks of this join</MembersLink>}>
       <Box mb="sm">
@@ -54,20 +66,33 @@ const Members = ({ join }: JoinProps) => {
       <Facts
         facts={{
           Live: formatCount(live),
-          Completed: linked(completed, 'completed'),
-          Dead: linked(dead, 'dead'),
-          'Deleted or cancelled': formatCount(removed),
+          Completed:
+            completed === 0 ? (
+              0
+            ) : (
+              <MembersLink join={join} state="completed">
+                {counted(completed, 'completed task')}
+              </MembersLink>
+            ),
+          'Did not complete': dead + removed === 0 ? 0 : <Endings join={join} />,
         }}
       />
     </Section>
   );
 };
 
-const FinalTask = ({ join: { finalTask, taskId } }: JoinProps) => (
+const FinalTask = ({ join: { state, finalTask, taskId } }: JoinProps) => (
   <Section title="Final task">
     <Facts
       facts={{
-        Task: taskId === undefined ? 'not enqueued yet' : <TaskLink id={taskId} />,
+        Task:
+          taskId !== undefined ? (
+            <TaskLink id={taskId} />
+          ) : state === 'open' ? (
+            'not enqueued yet'
+          ) : (
+            'in a queue that you cannot read'
+          ),
         Queue: finalTask.queue !== null && <QueueLink queue={finalTask.queue} />,
         Type: finalTask.type !== null && <UntrustedText text={finalTask.type} />,
         Thread: finalTask.threadId !== null && (
@@ -78,41 +103,46 @@ const FinalTask = ({ join: { finalTask, taskId } }: JoinProps) => (
   </Section>
 );
 
-const JoinView = ({ join }: JoinProps) => (
-  <>
-    <p className="page-text">{describeWait(join)}</p>
-    <Facts
-      facts={{
-        Id: join.id,
-        Queue: <QueueLink queue={join.queue} />,
-        'A dead task': join.waitForDead ? 'keeps the join open' : 'counts as ended',
-        Created: <RelativeTime at={join.createdAt} />,
-        Closed: join.closedAt !== undefined && <RelativeTime at={join.closedAt} />,
-      }}
-    />
-    {(join.counts.live > 0 || (join.blocked === true && join.counts.dead > 0)) && <JoinCauses join={join} />}
-    <Members join={join} />
-    <FinalTask join={join} />
-  </>
-);
+const JoinView = ({ join }: JoinProps) => {
+  const hasDead = useJoinEndings(join.id).data?.some(({ state }) => state === 'DEAD') === true;
+  return (
+    <>
+      <p className="page-text">{describeWait(join)}</p>
+      <Facts
+        facts={{
+          Id: join.id,
+          Queue: <QueueLink queue={join.queue} />,
+          'A dead task': join.waitForDead ? 'keeps the join open' : 'counts as ended',
+          Created: <RelativeTime at={join.createdAt} />,
+          Closed: join.closedAt !== undefined && <RelativeTime at={join.closedAt} />,
+        }}
+      />
+      {(join.counts.live > 0 || (join.blocked === true && hasDead)) && <JoinCauses join={join} />}
+      <Members join={join} />
+      <FinalTask join={join} />
+    </>
+  );
+};
 
-const BulkActions = ({ join: { id: joinId, counts, abandoned } }: JoinProps) => {
+const BulkActions = ({ join }: JoinProps) => {
+  const { id: joinId, counts, state } = join;
+  const kept = new Set(useJoinEndings(join.id).data?.map((ending) => ending.state));
   const navigate = useNavigate();
   const missing = useMissingPermission('operate');
   const actions = [
     ...(counts.live > 0 ? (['retry-now', 'reschedule', 'prioritize', 'move', 'cancel'] as const) : []),
-    ...(counts.dead > 0 ? (['delete'] as const) : []),
+    ...(kept.has('DEAD') ? (['delete'] as const) : []),
   ];
   return (
     <>
-      {counts.dead > 0 && (
+      {kept.has('DEAD') && (
         <ActionButton
           label="Restart dead tasks"
           disabledReason={missing}
           onClick={() => void navigate({ to: '/operations/plan', search: { action: 'restart', joinId } })}
         />
       )}
-      {abandoned !== undefined && counts.removed > 0 && (
+      {state === 'open' && kept.has('CANCELLED') && (
         <ActionButton
           label="Restore cancelled tasks"
           disabledReason={missing}
@@ -184,12 +214,15 @@ const route = getRouteApi('/console/joins/$joinId');
 export const JoinPage = () => {
   const { joinId } = route.useParams();
   const query = useJoin(joinId);
+  // The endings decide which buttons and sections there are, so the page would jump if it came before them.
+  const isLoading = useJoinEndings(joinId).isPending;
   return (
     <Page
       title={query.data?.name ?? `Join ${joinId}`}
       parent={<Link to="/joins">Joins</Link>}
       aside={
-        query.data !== undefined && (
+        query.data !== undefined &&
+        !isLoading && (
           <>
             <JoinBadge join={query.data} />
             <PageActions>
@@ -201,7 +234,9 @@ export const JoinPage = () => {
         )
       }
     >
-      <QueryResult query={query}>{(join) => <JoinView join={join} />}</QueryResult>
+      <QueryResult query={query}>
+        {(join) => (isLoading ? <FactSkeletons /> : <JoinView join={join} />)}
+      </QueryResult>
     </Page>
   );
 };

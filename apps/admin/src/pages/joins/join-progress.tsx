@@ -7,7 +7,8 @@ export interface JoinProps {
 }
 
 export const JoinBadge = ({ join }: JoinProps) => {
-  if (join.state === 'closed') return <StatusBadge status="done" label="closed" />;
+  if (join.state === 'closed')
+    return <StatusBadge status="done" label={join.forced === true ? 'forced' : 'closed'} />;
   return join.blocked === true ? (
     <StatusBadge status="backoff" label="blocked" />
   ) : (

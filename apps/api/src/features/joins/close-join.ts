@@ -1,4 +1,5 @@
 import type { EndedJoin } from '@spool/contracts';
+import { isJoinBlocked } from '@spool/thread-engine';
 import { arrivalOf, insertPlaced, placeTasks } from '../../core/change/insert.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import {
@@ -41,7 +42,8 @@ export const closeJoin = async (
   const counts = shownCounts(totals);
   const taskId =
     state === 'open' ? await enqueueFinalTask(transaction, join, finalQueue, { id, name, counts }) : null;
-  storeClosed(transaction.sql, id, taskId, counts);
+  const wasForced = state === 'open' && isJoinBlocked({ ...join, ...totals });
+  storeClosed(transaction.sql, { id, taskId, counts, wasForced });
   deleteJoinCounts(transaction.sql, id);
   return taskId;
 };

@@ -181,6 +181,7 @@ const toResponses = async (
       counts: record.counts ?? shownCounts(progress),
       blocked: isJoinBlocked(progress) || undefined,
       abandoned: countAbandoned(progress) > 0 ? countAbandoned(progress) : undefined,
+      forced: record.wasForced || undefined,
       finalTask: { queue: finalQueue, type, threadId },
       createdAt: isoTime(record.createdAtMs),
       closedAt: isoTimeOrNull(record.closedAtMs) ?? undefined,

@@ -14,7 +14,7 @@ export const findBlockedJoins: Check = ({ blockedJoins, queues }) => {
     ];
     const remedy =
       abandoned > 0
-        ? 'Restore its cancelled tasks, delete the join, or close it to run its final task anyway.'
+        ? 'Close it to run its final task anyway, or delete it. Of such tasks, only a cancelled one can be restored.'
         : 'Its final task is enqueued when each dead task has been restarted and completed, or deleted.';
     return {
       kind: 'blocked-join',

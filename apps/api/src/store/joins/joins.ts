@@ -24,6 +24,7 @@ export interface JoinRecord {
   /** When the join's tasks had all ended. Its counts do not change after that. */
   readonly closedAtMs: number | null;
   readonly taskId: string | null;
+  readonly wasForced: boolean;
   /** Null until the join is closed. */
   readonly counts: JoinCounts | null;
 }
@@ -41,10 +42,11 @@ interface JoinRow {
   closed_at: Date | null;
   task_id: string | null;
   counts: string | null;
+  forced: number;
 }
 
 const columns =
-  'id, queue_id, name, state, wait_for_dead, needs_completion, final_queue_id, final_task, created_at, closed_at, task_id, counts';
+  'id, queue_id, name, state, wait_for_dead, needs_completion, final_queue_id, final_task, created_at, closed_at, task_id, counts, forced';
 const selectByIds = `SELECT ${columns} FROM joins FORCE INDEX (PRIMARY) WHERE id IN (?)`;
 const selectPayload = 'SELECT final_payload FROM joins WHERE id = ?';
 const insertRow = `
@@ -57,7 +59,7 @@ const insertRow = `
 const countReturn = `UPDATE joins j FORCE INDEX (PRIMARY) SET j.returns_count = j.returns_count + 1 WHERE j.id IN (?) AND j.state = 'open'`;
 const selectOpen = `SELECT id FROM joins FORCE INDEX (PRIMARY) WHERE id IN (?) AND state = 'open'`;
 const updateClosed = `
-  UPDATE joins SET state = ?, closed_at = NOW(3), task_id = ?, counts = ?, final_payload = '' WHERE id = ?`;
+  UPDATE joins SET state = ?, closed_at = NOW(3), task_id = ?, counts = ?, forced = ?, final_payload = '' WHERE id = ?`;
 const updateDeleted = `UPDATE joins SET state = 'deleted', final_payload = '' WHERE id = ?`;
 const selectOpenOfQueue = `
   SELECT /* scan: the open joins, when a queue is deleted */ id FROM joins FORCE INDEX (joins_by_state)
@@ -91,6 +93,7 @@ const recordOf = (row: JoinRow): JoinRecord => ({
   createdAtMs: row.created_at.getTime(),
   closedAtMs: msOrNull(row.closed_at),
   taskId: row.task_id,
+  wasForced: row.forced === 1,
   counts: JSON.parse(row.counts ?? 'null') as JoinCounts | null,
 });
 
@@ -142,12 +145,16 @@ export const keepJoinsOpen = async (
   return new Set(idsOf(await sql.rows<{ id: string }>(selectOpen, [ids])));
 };
 
-/** Closes a join. `taskId` is the id of its final task. Pass null for a deleted join, which then stays deleted. */
-export const storeClosed = (sql: Sql, id: string, taskId: string | null, counts: JoinCounts): void =>
+/** Closes a join. `taskId` is the id of its final task. It is null for a deleted join, which then stays deleted. */
+export const storeClosed = (
+  sql: Sql,
+  { id, taskId, counts, wasForced }: Pick<JoinRecord, 'id' | 'taskId' | 'counts' | 'wasForced'>,
+): void =>
   sql.defer(updateClosed, [
     taskId === null ? 'deleted' : 'closed',
     taskId,
     JSON.stringify(counts),
+    wasForced ? 1 : 0,
     BigInt(id),
   ]);
 

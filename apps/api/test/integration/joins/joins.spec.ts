@@ -224,7 +224,7 @@ describe('A join whose tasks have not all completed (J3)', () => {
     const [first, second] = await Promise.all([close(join.id), close(join.id)]);
     expect(first).toMatchObject({
       status: 200,
-      body: { state: 'closed', counts: { live: 0, completed: 0 } },
+      body: { state: 'closed', forced: true, counts: { live: 0, completed: 0 } },
     });
     expect(second.body).toEqual(first.body);
     expect(first.body).not.toHaveProperty('blocked');
@@ -241,6 +241,7 @@ describe('A join whose tasks have not all completed (J3)', () => {
     expect(await afterLook(id)).not.toHaveProperty('abandoned');
     await here.complete(await here.dequeue(queue, { max: 3 }));
     expect((await untilClosed(id)).counts).toMatchObject({ completed: 3, removed: 0 });
+    expect(await read(id)).not.toHaveProperty('forced');
   });
 
   it('can be closed beside a dead task, but not while a task is live or by a stranger', async () => {

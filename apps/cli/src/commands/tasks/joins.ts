@@ -1,4 +1,4 @@
-import { counted, type Join, type JoinCause } from '@spool/contracts';
+import { counted, type Join, type JoinCause, readJoinEndings } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import { listCommand, printList, subcommand, type PagingOptions } from '../../arguments.js';
 import { withContext, type CommandContext } from '../../context.js';
@@ -6,7 +6,8 @@ import { formatTime, type Column, type ConfirmOptions } from '../../terminal.js'
 
 const countNames = ['live', 'completed', 'dead', 'removed'] as const;
 
-const stateOf = ({ state, blocked }: Join): string => (blocked === true ? `${state}, blocked` : state);
+const stateOf = ({ state, blocked, forced }: Join): string =>
+  `${state}${blocked === true ? ', blocked' : ''}${forced === true ? ', forced' : ''}`;
 
 const joinColumns: readonly Column<Join>[] = [
   { title: 'ID', value: ({ id }) => id, align: 'right' },
@@ -21,10 +22,16 @@ const joinColumns: readonly Column<Join>[] = [
   { title: 'CREATED', value: ({ createdAt }) => formatTime(createdAt) },
 ];
 
-const noteAbandoned = ({ output }: CommandContext, { id, abandoned }: Join): void => {
+const noteAbandoned = async ({ client, output }: CommandContext, join: Join): Promise<void> => {
+  const { id, abandoned } = join;
   if (abandoned === undefined) return;
+  // An API key cannot ask which queues it covers.
+  const endings = await readJoinEndings(join, (query) => client.tasks.list(query), false);
+  const remedy = endings.some(({ state }) => state === 'CANCELLED')
+    ? 'Restore its cancelled tasks, or run'
+    : 'Run';
   output.note(
-    `${counted(abandoned, 'task')} ended without completing, so the join does not close by itself. Restore its cancelled tasks, or run its final task anyway: spool joins close ${id}`,
+    `${counted(abandoned, 'task')} ended without completing, so the join does not close by itself: ${endings.map(({ text }) => text).join('; ')}. ${remedy} its final task anyway: spool joins close ${id}`,
   );
 };
 
@@ -41,13 +48,16 @@ const showJoin = async (context: CommandContext, id: string): Promise<void> => {
     ...countNames.map((name) => [name, join.counts[name]] as const),
     ['created', formatTime(join.createdAt)],
     ['closed', formatTime(join.closedAt)],
-    ['final task', join.taskId ?? 'not enqueued yet'],
+    [
+      'final task',
+      join.taskId ?? (join.state === 'open' ? 'not enqueued yet' : 'in a queue that you cannot read'),
+    ],
     ['  queue', join.finalTask.queue],
     ['  type', join.finalTask.type],
     ['  thread', join.finalTask.threadId],
   ]);
   if (join.state === 'open') output.note(`List its tasks: spool tasks --join ${join.id}`);
-  noteAbandoned(context, join);
+  await noteAbandoned(context, join);
 };
 
 const causeColumns: readonly Column<JoinCause>[] = [
@@ -63,7 +73,7 @@ const explainJoin = async (context: CommandContext, id: string): Promise<void> =
   if (output.isJson) return await output.document(explanation);
   const { causes, others } = explanation;
   const join = await client.joins.get(id);
-  noteAbandoned(context, join);
+  await noteAbandoned(context, join);
   if (causes.length > 0) await output.table(causeColumns, causes);
   else if (others === 0 && join.abandoned === undefined) await output.line(`Join ${id} waits for no task.`);
   if (others > 0)
