@@ -290,6 +290,10 @@ export const queueActivity = z.object({
     .int()
     .optional()
     .describe('How many workers `GET /v1/workers` lists for the queue. Present if you filter by `queues`.'),
+  presentWorkers: z
+    .int()
+    .optional()
+    .describe('How many of these workers have the queue in their `presentIn`.'),
 });
 export type QueueActivity = z.infer<typeof queueActivity>;
 
@@ -329,6 +333,12 @@ export const workerAttemptMinutes = 15;
 export const worker = z.object({
   workerId: z.string(),
   queues: z.array(queueName),
+  presentIn: z
+    .array(queueName)
+    .optional()
+    .describe(
+      'Those of `queues` in which the worker is present: it has asked for tasks in about the last half minute, or it is running a task. A replica that pushes is present while it is listed.',
+    ),
   leases: z.int(),
   completed: z
     .int()

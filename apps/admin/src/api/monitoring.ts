@@ -135,7 +135,7 @@ interface BatchedQueue {
   readonly batch: string[];
 }
 
-/** The rates, depths and workers of a queue. What has not arrived is undefined. */
+/** The rates, depths and present workers of a queue. What has not arrived is undefined. */
 export const useQueueActivity = (
   { name, batch }: BatchedQueue,
   { activity, workers }: FirstActivity,
@@ -151,8 +151,8 @@ export const useQueueActivity = (
   }).data?.items.find(isOwn);
   return {
     ...(first ?? asked),
-    workers: lacksWorkers
-      ? asked?.workers
-      : workers?.items.filter(({ queues }) => queues.includes(name)).length,
+    presentWorkers: lacksWorkers
+      ? asked?.presentWorkers
+      : workers?.items.filter(({ queues, presentIn = queues }) => presentIn.includes(name)).length,
   };
 };

@@ -59,11 +59,24 @@ const Failures = ({ worker: { workerId, queues, failed = 0 } }: WorkerProps) => 
   );
 };
 
+const isAbsent = ({ presentIn }: Worker): boolean => presentIn?.length === 0;
+
+/** The queues that count the worker, or those that it has left if there are none. */
+const queuesOf = (worker: Worker): string[] =>
+  (isAbsent(worker) ? undefined : worker.presentIn) ?? worker.queues;
+
 export const workerColumns: readonly Column<Worker>[] = [
   nameColumn('Worker', ({ workerId }) => workerId, { hasOwnLineOnPhone: true }),
-  nameListColumn('Queues', ({ queues }) => queues, {
+  {
+    name: 'State',
+    meaning:
+      'A worker is present while it runs tasks, and for about half a minute after it last asked for tasks.',
+    width: 72,
+    cell: (worker) => (isAbsent(worker) ? <strong>absent</strong> : <span className="faint">present</span>),
+  },
+  nameListColumn('Queues', queuesOf, {
     wishedWidth: 400,
-    cell: ({ queues }) => <NameList names={queues} render={(queue) => <QueueLink queue={queue} />} />,
+    cell: (worker) => <NameList names={queuesOf(worker)} render={(queue) => <QueueLink queue={queue} />} />,
   }),
   {
     name: 'Running',

@@ -48,8 +48,8 @@ export const Depths = ({ name }: CellProps) => {
 };
 
 export const WorkerCount = ({ name }: CellProps) => {
-  const { workers } = useActivity(name);
-  return workers === undefined ? <Dash /> : <Count count={workers} />;
+  const { presentWorkers } = useActivity(name);
+  return presentWorkers === undefined ? <Dash /> : <Count count={presentWorkers} />;
 };
 
 const formatRate = (perSecond: number): string =>

@@ -53,9 +53,10 @@ export class WorkersService {
       );
       return page.of(
         rows,
-        ({ workerId, queueIds, lastCallAtMs, leases }) => ({
+        ({ workerId, queueIds, presentQueueIds, lastCallAtMs, leases }) => ({
           workerId,
           queues: queueIds.flatMap((id) => names.get(id) ?? []),
+          presentIn: presentQueueIds.flatMap((id) => names.get(id) ?? []),
           leases,
           ...(attempts.get(workerId) ?? { completed: 0, failed: 0 }),
           lastCallAt: isoTime(lastCallAtMs),

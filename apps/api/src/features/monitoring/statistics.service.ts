@@ -106,7 +106,7 @@ export class StatisticsService {
         queues,
         ({ id, name }) => ({
           ...toActivityResponse(name, activity.get(id) ?? noActivity),
-          ...(workers === null ? {} : { workers: workers.get(id) ?? 0 }),
+          ...(workers === null ? {} : (workers.get(id) ?? { workers: 0, presentWorkers: 0 })),
         }),
         ({ name }) => [name],
       );

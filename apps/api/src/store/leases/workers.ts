@@ -28,12 +28,22 @@ interface WorkerCall extends WorkerSeen {
 export interface WorkerRecord {
   readonly workerId: string;
   readonly queueIds: readonly number[];
+  readonly presentQueueIds: readonly number[];
   readonly lastCallAtMs: number;
   readonly leases: number;
 }
 
 /** How long a worker counts as active after its last call. */
 const seenWithin = 'INTERVAL 5 MINUTE';
+/** An idle worker asks again after the longest poll. Its call is stored a moment later. */
+export const askedWithin = `INTERVAL ${limits.waitMs / secondMs + 5} SECOND`;
+/**
+ * The condition that a listed worker `w` is present in its queue, although it may hold no lease there. A replica that
+ * pushes stops asking while the endpoint throttles, so it counts for as long as it is listed. So does a worker that is
+ * busy in another queue.
+ */
+const isPresent = `(w.last_call_at > NOW(3) - ${askedWithin} OR w.worker_id LIKE '${pushWorkerPrefix}%'
+        OR w.worker_id IN (SELECT b.worker_id FROM leases b))`;
 const upsertCalls = (count: number): string => `
   INSERT INTO workers (worker_id, queue_id, types, last_call_at)
   VALUES ${Array.from({ length: count }, () => '(?, ?, ?, NOW(3))').join(', ')}
@@ -41,20 +51,22 @@ const upsertCalls = (count: number): string => `
 const nameContains = 'LOCATE(LOWER(?), LOWER(CONVERT(s.worker_id USING utf8mb4)) COLLATE utf8mb4_bin) > 0';
 const selectSeen = (hasName: boolean): string => `
   SELECT /* scan: leases have no index by worker, and one pass counts them all */
-    s.worker_id, GROUP_CONCAT(DISTINCT s.queue_id) AS queue_ids, MAX(s.called_at) AS last_call_at, SUM(s.leases) AS leases
+    s.worker_id, GROUP_CONCAT(DISTINCT s.queue_id) AS queue_ids, MAX(s.called_at) AS last_call_at, SUM(s.leases) AS leases,
+    GROUP_CONCAT(DISTINCT IF(s.is_present, s.queue_id, NULL)) AS present_ids
   FROM (
-    SELECT w.worker_id, w.queue_id, w.last_call_at AS called_at, 0 AS leases FROM workers w
+    SELECT w.worker_id, w.queue_id, w.last_call_at AS called_at, 0 AS leases, ${isPresent} AS is_present FROM workers w
     WHERE w.last_call_at > NOW(3) - ${seenWithin} AND w.queue_id IN (?) AND w.worker_id > ?
     UNION ALL
-    SELECT l.worker_id, l.queue_id, MAX(COALESCE(l.heard_at, l.started_at)), COUNT(*) FROM leases l
+    SELECT l.worker_id, l.queue_id, MAX(COALESCE(l.heard_at, l.started_at)), COUNT(*), 1 FROM leases l
     WHERE l.queue_id IN (?) AND l.worker_id > ? GROUP BY l.worker_id, l.queue_id) s
   ${hasName ? `WHERE ${nameContains}` : ''} GROUP BY s.worker_id ORDER BY s.worker_id LIMIT ?`;
 const countSeen = `
-  SELECT /* scan: the workers and leases of these queues */ s.queue_id, COUNT(*) AS workers FROM (
-    SELECT queue_id, worker_id FROM workers FORCE INDEX (workers_by_queue)
+  SELECT /* scan: the workers and leases of these queues */ s.queue_id, COUNT(DISTINCT s.worker_id) AS workers,
+    COUNT(DISTINCT IF(s.is_present, s.worker_id, NULL)) AS present FROM (
+    SELECT queue_id, worker_id, ${isPresent} AS is_present FROM workers w FORCE INDEX (workers_by_queue)
     WHERE queue_id IN (?) AND last_call_at > NOW(3) - ${seenWithin}
     UNION
-    SELECT queue_id, worker_id FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id IN (?)) s
+    SELECT queue_id, worker_id, 1 FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id IN (?)) s
   GROUP BY s.queue_id`;
 export const fromUnseenWorkers = `FROM workers WHERE last_call_at < NOW(3) - INTERVAL 1 DAY`;
 const deleteUnseen = `DELETE ${fromUnseenWorkers} LIMIT ?`;
@@ -94,12 +106,14 @@ export const readWorkersSeen = async (
   const rows = await sql.rows<{
     worker_id: Buffer;
     queue_ids: string;
+    present_ids: string | null;
     last_call_at: Date;
     leases: string | number;
   }>(selectSeen(names.length > 0), [which.queueIds, after, which.queueIds, after, ...names, which.limit]);
   return rows.map((row) => ({
     workerId: row.worker_id.toString('utf8'),
     queueIds: row.queue_ids.split(',').map(Number),
+    presentQueueIds: row.present_ids?.split(',').map(Number) ?? [],
     lastCallAtMs: row.last_call_at.getTime(),
     leases: Number(row.leases),
   }));
@@ -109,13 +123,15 @@ export const readWorkersSeen = async (
 export const countWorkersSeen = async (
   sql: Sql,
   queueIds: readonly number[],
-): Promise<Map<number, number>> => {
+): Promise<Map<number, { readonly workers: number; readonly presentWorkers: number }>> => {
   if (queueIds.length === 0) return new Map();
-  const rows = await sql.rows<{ queue_id: number; workers: string | number }>(countSeen, [
-    queueIds,
-    queueIds,
-  ]);
-  return new Map(rows.map((row) => [row.queue_id, Number(row.workers)]));
+  const rows = await sql.rows<{ queue_id: number; workers: string | number; present: string | number }>(
+    countSeen,
+    [queueIds, queueIds],
+  );
+  return new Map(
+    rows.map((row) => [row.queue_id, { workers: Number(row.workers), presentWorkers: Number(row.present) }]),
+  );
 };
 
 /** Deletes workers not seen for a day; returns how many rows. */
@@ -161,22 +177,15 @@ export type RequestedTypes = 'all' | 'none' | ReadonlySet<string | null>;
 const mostWorkers = 2_000;
 const mostTasks = 2_000;
 
-/** An idle worker asks again after the longest poll. Its call is stored a moment later. */
-export const askedWithin = `INTERVAL ${limits.waitMs / secondMs + 5} SECOND`;
-
 const selectSeenWorkers = `
   SELECT types FROM workers FORCE INDEX (workers_by_queue)
   WHERE queue_id = ? AND last_call_at > NOW(3) - ${seenWithin} ORDER BY last_call_at LIMIT ${mostWorkers}`;
-/**
- * Selects the workers that ask for tasks or are busy. A replica that pushes stops asking while the endpoint throttles,
- * so it counts for as long as it is listed. So does a worker that is busy in another queue.
- */
+/** Selects the workers that ask for tasks or are busy. */
 const selectPresentWorkers = `
   SELECT /* scan: the workers of one queue, and the leases */ k.types FROM (
-    SELECT worker_id FROM workers FORCE INDEX (workers_by_queue)
+    SELECT worker_id FROM workers w FORCE INDEX (workers_by_queue)
     WHERE queue_id = ? AND last_call_at > NOW(3) - ${seenWithin}
-      AND (last_call_at > NOW(3) - ${askedWithin} OR worker_id LIKE '${pushWorkerPrefix}%'
-        OR worker_id IN (SELECT b.worker_id FROM leases b))
+      AND ${isPresent}
     UNION
     SELECT worker_id FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id = ?) p
   STRAIGHT_JOIN workers k FORCE INDEX (PRIMARY) ON k.worker_id = p.worker_id AND k.queue_id = ? LIMIT ${mostWorkers}`;

@@ -37,6 +37,20 @@ it('the activity of named queues counts their workers, and leaves out the queues
 
   await byHand(spool, "DELETE FROM workers WHERE worker_id = 'long-runner'");
   expect(await read()).toMatchObject(expected);
+
+  await here.dequeue(idle, { workerId: 'runner' });
+  await read();
+  await byHand(
+    spool,
+    "UPDATE workers SET last_call_at = NOW(3) - INTERVAL 1 MINUTE WHERE worker_id IN ('runner', 'waiter')",
+  );
+  // A worker that is busy in another queue stays present.
+  expect(await read()).toMatchObject([
+    { workers: 3, presentWorkers: 2 },
+    { workers: 1, presentWorkers: 1 },
+  ]);
+  const { body } = await spool.call('GET', `/v1/workers?queue=${busy}`);
+  expect(body.items.map(({ presentIn }) => presentIn)).toEqual([[busy], [busy], []]);
 });
 
 it('a cut list of problems sums up only the queues of the caller, and a filter finds the unlisted ones', async () => {
