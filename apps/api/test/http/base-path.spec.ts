@@ -175,7 +175,7 @@ describe('The path', () => {
       queues: [queue],
     });
 
-    await makeDead(tasks, queue, [{}]);
+    await makeDead(tasks, queue, [{}, {}]);
 
     const { data } = JSON.parse(await eventually('an alert', async () => messages[0] ?? null));
     receiver.close();

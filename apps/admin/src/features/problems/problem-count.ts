@@ -6,6 +6,7 @@ import {
   type HealthProblems,
   type ProblemGroup,
 } from '@spool/contracts';
+import { blockingFirst, sortLines } from './problem-order.js';
 
 /** The messages of the problems that stop the writes of every queue. */
 export const writeOutagesOf = ({ writesRefused, commitStall }: HealthProblems): string[] =>
@@ -26,11 +27,15 @@ export const countProblems = (problems: HealthProblems) => {
   };
 };
 
-/** The queues of the listed problems, the worst first. Only the service knows that order if the list is cut. */
+/** The queues of the listed problems, the worst first. Only the service knows their sizes if the list is cut. */
 export const listedQueuesOf = ({ items, overall }: HealthProblems): ProblemGroup[] => {
   const places = new Map(overall?.worstQueues.map((queue, place) => [queue, place]));
   const placeOf = ({ queue }: ProblemGroup): number => places.get(queue) ?? places.size;
-  return groupByQueue(items).toSorted((left, right) => placeOf(left) - placeOf(right));
+  const groups = groupByQueue(items).toSorted((left, right) => placeOf(left) - placeOf(right));
+  return blockingFirst(groups, ({ lines }) => lines).map(({ queue, lines }) => ({
+    queue,
+    lines: sortLines(lines),
+  }));
 };
 
 /** The heading of a list with `listed` queues. */

@@ -3,10 +3,11 @@ import type { LinkProps } from '@tanstack/react-router';
 
 /** The page that shows what has a problem. */
 export const targetOf = (problem: HealthProblem): Pick<LinkProps, 'to' | 'params' | 'search'> => {
-  const { kind, subject, queue } = problem;
+  const { kind, subject, queue, taskId } = problem;
   if (kind === 'held-threads') return { to: '/threads', search: { queue, show: 'held' } };
   if (kind === 'expired-tasks') return { to: '/tasks', search: { q: `queue:${queue} state:expired` } };
-  if (hasDeadTasks(problem)) return { to: '/dlq', search: { queue } };
+  if (hasDeadTasks(problem))
+    return taskId === null ? { to: '/dlq', search: { queue } } : { to: '/tasks/$taskId', params: { taskId } };
   switch (subject.type) {
     case 'operation':
       return { to: '/operations/$operationId', params: { operationId: subject.id } };
@@ -34,6 +35,7 @@ export const targetOf = (problem: HealthProblem): Pick<LinkProps, 'to' | 'params
 export const actionLabelOf = (problem: HealthProblem): string => {
   const { to } = targetOf(problem);
   if (to === '/dlq') return 'Open dead tasks';
+  if (to === '/tasks/$taskId') return 'Open task';
   if (to === '/tasks') return 'Open tasks';
   return to === '/threads' ? 'Open threads' : `Open ${problem.subject.type}`;
 };

@@ -4,6 +4,7 @@ import { useProblems, useProblemsWith } from '../../api/monitoring.js';
 import { FactSkeletons, PartUnknown } from '../reads/query-result.js';
 import { writeOutagesOf } from './problem-count.js';
 import { ProblemList, UnlistedProblems, WriteOutages } from './problem-list.js';
+import { sortLines } from './problem-order.js';
 
 /** What a page shows. A thread's `scope` is the queue whose own thread it is, or null for the installation. */
 interface Subject {
@@ -41,7 +42,11 @@ export const SubjectProblems = ({ subject, except = [] }: SubjectProblemsProps) 
     <section className="subject-problems" aria-label="Problems">
       <WriteOutages problems={data} />
       {own.length > 0 && (
-        <ProblemList lines={linesOf(own)} queue={isQueue ? subject.id : undefined} isHere={isHere} />
+        <ProblemList
+          lines={sortLines(linesOf(own))}
+          queue={isQueue ? subject.id : undefined}
+          isHere={isHere}
+        />
       )}
       {isQueue && <UnlistedProblems problems={data} />}
     </section>

@@ -1,4 +1,5 @@
 import { hasDeadTasks, type HealthProblem, type HealthProblemKind, linesOf } from '@spool/contracts';
+import { sortLines } from '../../features/problems/problem-order.js';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { showMarks } from '../../ui/text/direction-marks.js';
 import '../../features/problems/problem-list.css';
@@ -32,7 +33,7 @@ const labels: Readonly<Record<HealthProblemKind, string | null>> = {
 
 /** The worst problem of a queue in a word or two, with the number of the others. */
 export const ProblemBadge = ({ problems }: { readonly problems: readonly HealthProblem[] }) => {
-  const shown = linesOf(problems)
+  const shown = sortLines(linesOf(problems))
     .map(({ problem, severity }) => ({ ...problem, severity }))
     .filter(
       (problem) =>

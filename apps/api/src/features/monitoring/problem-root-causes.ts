@@ -48,6 +48,15 @@ const readQuotes = async (
   );
 };
 
+/** The one dead task that needs a look. Among tasks of resolved errors, it is known only if it died last. */
+const loneDeadIdOf = (
+  { tasks, deadToLookAt, newestDeadId }: QueueFacts,
+  unresolved: ErrorGroupRecord | undefined,
+): string | undefined =>
+  deadToLookAt === 1 && (tasks.dead === 1 || unresolved?.sampleTaskId === newestDeadId)
+    ? newestDeadId
+    : undefined;
+
 /** Names the error groups that are a problem, and those that stand for the dead tasks of a queue. */
 const nameDeaths = async (
   sql: Sql,
@@ -74,6 +83,7 @@ const nameDeaths = async (
       return {
         ...queue,
         deadError: quoteOf(most, (most?.count ?? 0) < queue.deadToLookAt) ?? queue.deadError,
+        loneDeadId: loneDeadIdOf(queue, most),
         recentDeathError: quoteOf(latest?.group, latest?.isOneOfSeveral),
       };
     }),

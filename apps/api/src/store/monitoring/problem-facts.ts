@@ -87,6 +87,9 @@ export interface QueueFacts extends Pick<
   readonly newestDeadAtMs: number | null;
   /** The error of most of `deadToLookAt`. While those tasks have no group yet, it is that of the newest one. */
   readonly deadError: QuotedError | null;
+  readonly newestDeadId?: string | undefined;
+  /** The task that `deadToLookAt` counts, if that is a single one and it is known. */
+  readonly loneDeadId?: string | undefined;
   /** The error of most deaths of `flow`. It is read only if the queue's deaths are critical. */
   readonly recentDeathError?: QuotedError | undefined;
   readonly attempts: AttemptSummary;
@@ -268,6 +271,7 @@ const readQueueFacts = async (
         deadToLookAt: Math.max(0, tasks.dead - Number(dead.get(id)?.resolved ?? 0)),
         oldestDeadAtMs: dead.get(id)?.oldest_at?.getTime() ?? null,
         newestDeadAtMs: dead.get(id)?.newest_at?.getTime() ?? null,
+        newestDeadId: dead.get(id)?.newest_id?.toString(),
         deadError: deadErrors.get(String(dead.get(id)?.newest_id)) ?? null,
         attempts: attempts.get(id) ?? noAttempts,
         workerAttempts: workerAttempts.get(id),

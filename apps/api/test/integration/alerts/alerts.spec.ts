@@ -92,7 +92,7 @@ describe('A webhook', () => {
       `Over: Tasks are dying in ${queue}`,
     ]);
     expect(messages()[0]?.data.began).toMatchObject([
-      { kind: 'dead-tasks', queue, url: `https://spool.example/dlq?queue=${queue}&view=tasks` },
+      { kind: 'dead-tasks', queue, url: `https://spool.example/tasks/${ids[0]}` },
     ]);
     const webhook = new Webhook((await client().alerts.channelSecret(name)).secret);
     for (const { body, headers, path } of deliveries) {
