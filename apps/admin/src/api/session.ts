@@ -15,7 +15,8 @@ export const sessionQuery = queryOptions({
   staleTime: sessionStaleMs,
   // Somebody else may have signed in from another tab.
   refetchOnWindowFocus: 'always',
-  meta: { isLive: false },
+  // A new role has no event, so the session is read again with the whole screen.
+  meta: { changes: [] },
 });
 
 /** How the last session of this tab ended. It is `locked` if it ended during an edit, which the tab still holds. */

@@ -1,5 +1,6 @@
 import { formatCount, type Queue, type QueueBreaker, type QueueDetail } from '@spool/contracts';
 import { QueueLink } from '../../features/addresses/links.js';
+import { describeBackoff } from '../../features/queues/backoff-text.js';
 import { describeRate } from '../../features/queues/limit-values.js';
 import { formatExactDuration } from '../../ui/format.js';
 import { Facts, Section } from '../../ui/page/page.js';
@@ -21,15 +22,6 @@ const describeBreaker = (breaker: QueueBreaker): string => {
     ...(rampMs === 0 ? [] : [`ramps up for ${formatExactDuration(rampMs)}`]),
     ...(refundAttempts ? ['refunds attempts'] : []),
   ].join('; ');
-};
-
-const describeBackoff = ({ type, initialMs, factor, maxMs, jitter }: Queue['backoff']): string => {
-  const initial = formatExactDuration(initialMs);
-  const growth =
-    type === 'fixed'
-      ? `${initial} each time`
-      : `${initial} × ${factor}, at most ${formatExactDuration(maxMs)}`;
-  return jitter === 0 ? growth : `${growth}, jitter ${jitter}`;
 };
 
 const DeadLetterPolicy = ({ queue: { deadLetter, retention } }: QueueProps) => {

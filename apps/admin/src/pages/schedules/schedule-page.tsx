@@ -13,12 +13,20 @@ import {
   useTrigger,
 } from '../../api/schedules.js';
 import { useMissingPermission } from '../../api/session.js';
-import { QueueLink, taskColumn, TaskLink, ThreadLink } from '../../features/addresses/links.js';
+import {
+  LimitKeyLink,
+  QueueLink,
+  TagLinks,
+  taskColumn,
+  TaskLink,
+  ThreadLink,
+} from '../../features/addresses/links.js';
 import { FormFailure } from '../../features/changes/form-failure.js';
 import { PauseButton } from '../../features/changes/pause-button.js';
 import { useSchemaForm } from '../../features/changes/schema-form.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { BelowProblems } from '../../features/problems/subject-problems.js';
+import { describeBackoff } from '../../features/queues/backoff-text.js';
 import { inConsoleWords } from '../../features/reads/console-words.js';
 import { QueryResult } from '../../features/reads/query-result.js';
 import { StatusBadge } from '../../features/tasks/task-status.js';
@@ -269,6 +277,11 @@ const Configuration = ({ schedule }: ScheduleProps) => {
             )),
           Type: task.type !== null && <UntrustedText text={task.type} />,
           Thread: task.threadId !== null && <ThreadLink threadId={task.threadId} />,
+          Tags: task.tags !== undefined && task.tags.length > 0 && <TagLinks tags={task.tags} />,
+          Attempts: task.maxAttempts,
+          Backoff: task.backoff !== undefined && describeBackoff(task.backoff),
+          Priority: task.priority,
+          'Limit key': typeof task.limitKey === 'string' && <LimitKeyLink limitKey={task.limitKey} />,
           'Time to live': task.ttlMs !== undefined && formatExactDuration(task.ttlMs),
           Overlap: overlapWords[schedule.overlap],
           'Catch-up': `${catchUpWords[schedule.catchUp]}, within ${formatExactDuration(schedule.catchUpWindowMs)}${schedule.catchUpBeyondWindow === true && schedule.catchUp !== 'none' ? ', or else on the latest' : ''}`,

@@ -1,9 +1,11 @@
 import { createHash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
+import { counted } from '@spool/contracts';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { addressGroupOf } from '../../http/client-address.js';
 import { SpoolError, unavailable } from '../../shared/spool-error.js';
+import { minuteMs } from '../../shared/time.js';
 import {
   countAttempts,
   forgetAttempts,
@@ -159,17 +161,19 @@ export class SignInThrottle {
 
   private async count(limits: readonly (readonly [subject: string, max: number])[]): Promise<void> {
     await this.database.write(async (sql) => {
-      const counted = await countAttempts(
+      const counts = await countAttempts(
         sql,
         limits.map(([subject]) => subject),
       );
       const waitsMs = limits.flatMap(([subject, max]) => {
-        const { attempts = 0, windowEndsInMs = 0 } = counted.get(subject) ?? {};
+        const { attempts = 0, windowEndsInMs = 0 } = counts.get(subject) ?? {};
         return attempts > max ? [windowEndsInMs] : [];
       });
       if (waitsMs.length === 0) return;
-      throw new SpoolError('rate_limited', 'Too many sign-ins were tried: wait before trying again.', {
-        retryAfterSeconds: Math.max(...waitsMs) / 1_000,
+      const waitMs = Math.max(...waitsMs);
+      const wait = counted(Math.max(1, Math.ceil(waitMs / minuteMs)), 'minute');
+      throw new SpoolError('rate_limited', `Too many sign-ins were tried. Try again in ${wait}.`, {
+        retryAfterSeconds: waitMs / 1_000,
       });
     });
   }
