@@ -111,7 +111,7 @@ it('shows the whole values of an audit entry', async () => {
   await expectNoBarrier(page);
 });
 
-it('names the task of a single restart, and counts no later work for its undo', async () => {
+it('names the task of a single restart, and says what has become of it after its undo', async () => {
   const { queues, operations, deadTasks, tasks } = stage.client;
   await queues.put('undone', {});
   const id = await makeDeadTask(stage.client, 'undone', { payload: 1 }, { message: 'Down' });
@@ -125,10 +125,9 @@ it('names the task of a single restart, and counts no later work for its undo', 
   const [operation] = (await operations.list()).items;
 
   await stage.open(`/operations/${operation.id}`);
-  await expectShown(page.getByText('The undo made 1 task dead again.'));
-  expect(await page.locator('.operation-summary').innerText()).not.toMatch(/completed\s*1|1 completed/);
+  await expectShown(page.getByText('The undo made 1 task dead again. Now 1 completed.'));
   await stage.open('/operations');
-  await expectShown(page.getByText('1 undone'));
+  await expectShown(page.getByText('1 completed'));
   await stage.open('/activity');
   await expectShown(page.getByText(`started operation ${operation.id} to restart task ${id} in undone`));
   await stage.open('/audit?action=dead-task.restart');

@@ -289,6 +289,25 @@ describe('The command line: the DLQ and operations', () => {
     });
   });
 
+  it.each(['--canary', '--canary-per-group'])(
+    'says why %s waits, and that tasks pass its retry',
+    async (option) => {
+      const queue = await tasks.makeQueue();
+      await makeDeadTasks(tasks, queue, repeat(3, { threadId: queue }));
+      const following = cli.start('dead', 'restart', '-q', queue, option, '1', '--yes');
+      const held = await eventually('a canary', async () => (await tasks.dequeue(queue))[0] ?? null);
+      await tasks.fail([held], { retryAfterMs: 3_600_000 });
+      const warning = '2 later tasks will pass canary tasks of their threads that wait for their retries.';
+      await following.untilPrinted(warning);
+      const [{ id }] = (await cli.json('operations', '-q', queue)).items;
+      expect((await cli.run(['operations', 'show', id])).stderr).toContain(
+        `The restart waits for canary task ${held.id}. It failed and waits until`,
+      );
+      expect((await cli.run(['operations', 'resume', id, '--anyway'])).stderr).toContain(warning);
+      await following.ended();
+    },
+  );
+
   it('selects dead tasks by their limit key, and shows the key if a row has one', async () => {
     const queue = await tasks.makeQueue();
     await makeDeadTasks(tasks, queue, [{ limitKey: 'acme' }, { limitKey: 'Acme' }, { limitKey: 'bolt' }, {}]);

@@ -34,6 +34,8 @@ export * from './operator.js';
 export * from './other-dead-text.js';
 export * from './override.js';
 export * from './paging.js';
+export * from './canary-waits.js';
+export * from './passing-tasks.js';
 export * from './pending-operation.js';
 export * from './restart-result.js';
 export * from './problem-groups.js';

@@ -457,6 +457,11 @@ export const operationGroup = z.object({
   wouldPass: count.describe(
     'The pending tasks that would pass a canary task of this group that died, if the rest were restarted anyway.',
   ),
+  wouldPassRetry: count
+    .optional()
+    .describe(
+      'The further pending tasks that would pass a canary task of this group that waits for its retry.',
+    ),
 });
 export type OperationGroup = z.infer<typeof operationGroup>;
 
@@ -550,6 +555,20 @@ export const operationDetail = z.object({
     .describe(
       'The restarted tasks that have failed and have attempts left. Spool looks at up to 100 unfinished tasks, and at canary tasks first.',
     ),
+  awaitedCanaries: z
+    .array(taskId)
+    .optional()
+    .describe(
+      'Up to five canary tasks that the operation waits for. They differ in queue, type or phase. Their explanations say why they have not ended.',
+    ),
+  wouldPass: count
+    .optional()
+    .describe(
+      'While a restart rests at its `canary`: the pending tasks that would pass a dead canary task of their thread, if it went on. Spool counts among the first 50,000 pending tasks.',
+    ),
+  wouldPassRetry: count
+    .optional()
+    .describe('The further pending tasks that would pass a canary task that waits for its retry.'),
   groups: z
     .array(operationGroup)
     .optional()

@@ -41,16 +41,12 @@ export type RetryingTask = z.infer<typeof retryingTask>;
 
 interface RestartCounts {
   readonly verified: Readonly<Record<'passed' | 'deleted' | 'waiting', number>>;
-  readonly undone: number;
   readonly current?: CurrentCounts | undefined;
 }
 
-/**
- * The present counts of a restart or of one of its error groups; null while its own counts still tell the truth. Also
- * null after an undo, because what becomes of the undone tasks is the work of others.
- */
-export const changedCounts = ({ verified, undone, current }: RestartCounts): CurrentCounts | null => {
-  if (current === undefined || undone > 0) return null;
+/** The present counts of a restart or of one of its error groups; null while its own counts still tell the truth. */
+export const changedCounts = ({ verified, current }: RestartCounts): CurrentCounts | null => {
+  if (current === undefined) return null;
   const { completed, waiting, removed } = current;
   return completed > verified.passed || waiting > verified.waiting || removed > verified.deleted
     ? current

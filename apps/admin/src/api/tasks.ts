@@ -32,11 +32,15 @@ export const useTaskLog = (id: string, isRunning: boolean) =>
     refetchInterval: isRunning && logEveryMs,
   });
 
-/** The reasons why a task is not running. */
-export const useExplanation = (id: string) =>
-  useRead(['tasks', 'explanation', id], (options) => client.tasks.explain(id, options), {
-    changes: ['tasks', 'queues'],
+export const explanationQuery = (id: string) =>
+  queryOptions({
+    queryKey: ['tasks', 'explanation', id],
+    queryFn: ({ signal }) => client.tasks.explain(id, { signal }),
+    meta: { changes: ['tasks', 'queues'] },
   });
+
+/** The reasons why a task is not running. */
+export const useExplanation = (id: string) => useQuery(explanationQuery(id));
 
 /** Most tasks stand alone, and need no call. */
 export const hasChain = (task: TaskDetail): boolean =>

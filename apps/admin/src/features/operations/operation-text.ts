@@ -108,8 +108,9 @@ const currentStatus = ({ completed, waiting, dead, unchecked }: CurrentCounts): 
 
 /** Returns the status of an operation. */
 export const operationStatus = (operation: Operation): OperationStatus => {
-  const { state, undo, action, total, verified, verifiedAt } = operation;
-  if (undo !== null) return undo === 'running' ? 'undoing' : 'undone';
+  const { state, undo, undone, action, total, verified, verifiedAt } = operation;
+  if (undo === 'running') return 'undoing';
+  if (undone > 0) return 'undone';
   if (state !== 'completed') return state;
   if (total === 0 && action !== 'erase') return 'nothing done';
   if (!awaitsEnds({ action })) return actionTraits[action].done === 'deleted' ? 'deleted' : 'completed';
@@ -134,7 +135,7 @@ const unfinished = (count: number): string =>
   `${formatCount(count)} ${count === 1 ? 'has' : 'have'} not finished`;
 
 /** How the tasks of a restart or of one of its errors have ended, or what has become of them since. */
-export const describeResults = (counts: Pick<Operation, 'verified' | 'undone' | 'current'>): string => {
+export const describeResults = (counts: Pick<Operation, 'verified' | 'current'>): string => {
   const current = changedCounts(counts);
   if (current !== null) return joinList(currentPhrases(current));
   const { passed, failedAgain, deleted, waiting } = counts.verified;
@@ -197,7 +198,7 @@ const describeCancelled = (operation: Operation): string => {
 const describeUndo = ({ action, undo, undone, done }: Operation): string => {
   const count = counted(undone, unitOf(action));
   if (undo === 'running') return `The undo is in progress: ${count} so far.`;
-  return `Undone for ${count}${done === 0 ? '' : `; ${formatCount(done)} had changed since`}.`;
+  return `${undone === 0 ? 'Nothing was undone' : `Undone for ${count}`}${done === 0 ? '' : `; ${formatCount(done)} had changed since`}.`;
 };
 
 /** The counts of a restart together with those of the operations that have restarted its dead canary tasks. */
@@ -223,10 +224,11 @@ const describeUndoneRestart = (operation: DescribedOperation): string => {
   if (isRunning) return `Tasks that have not started become dead tasks again: ${formatCount(undone)} so far.`;
   const gone = removed === 0 ? '' : `; ${formatCount(removed)} had been cancelled or deleted`;
   const kept = started === 0 ? '' : `; ${formatCount(started)} had already started and are unchanged`;
+  const effect = `The undo made ${undone === 0 ? 'no task' : counted(undone, 'task')} dead again${gone}${kept}.`;
+  if (changedCounts(operation) !== null) return `${effect} Now ${describeResults(operation)}.`;
   const rest = waiting === 0 ? '' : ` Of these, ${unfinished(waiting)}.`;
-  const { dead = undone, unchecked = 0 } = operation.current ?? {};
-  return dead + unchecked < undone
-    ? `The undo made ${counted(undone, 'task')} dead again${gone}${kept}.${rest} Dead tasks have been restarted or deleted since.`
+  return undone === 0
+    ? `${effect}${rest}`
     : `${counted(undone, 'task is', 'tasks are')} dead again${gone}${kept}.${rest}`;
 };
 

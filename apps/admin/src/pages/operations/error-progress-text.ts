@@ -1,6 +1,7 @@
 import {
   changedCounts,
   counted,
+  describePassing,
   formatCount,
   type OperationDetail,
   type OperationGroup,
@@ -98,20 +99,9 @@ export const describeErrorProgress = (group: OperationGroup, operation: Operatio
   };
 };
 
-/** Warns of tasks that would pass dead canary tasks. Empty if there are none. */
-export const describePassing = (wouldPass: number): string => {
-  if (wouldPass === 0) return '';
-  const passing = counted(
-    wouldPass,
-    'later task will pass a dead task of its thread',
-    'later tasks will pass dead tasks of their threads',
-  );
-  return `${passing}. That changes the order in which the tasks run. `;
-};
-
 /** What it means to go on without the canary of an error. */
-export const describeAnyway = ({ wouldPass }: OperationGroup): string =>
-  `${describePassing(wouldPass)}Spool restarts the remaining tasks without waiting for a canary of this error, even if they die again.`;
+export const describeAnyway = (group: OperationGroup): string =>
+  `${describePassing(group) ?? ''} Spool restarts the remaining tasks without waiting for a canary of this error, even if they die again.`.trim();
 
 /** Null while no canary has stopped an error. */
 export const describeUnfixed = (groups: readonly OperationGroup[] = []): string | null => {

@@ -1,4 +1,10 @@
-import { changedCounts, formatCount, type OperationDetail, type OperationGroup } from '@spool/contracts';
+import {
+  changedCounts,
+  describePassing,
+  formatCount,
+  type OperationDetail,
+  type OperationGroup,
+} from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { IconCheck, IconDots, IconMinus, IconX } from '@tabler/icons-react';
 import { useResumeGroup, useRetryCanaries } from '../../api/operations.js';
@@ -60,7 +66,7 @@ const hasDeadCanary = ({ deadCanaries, state }: OperationGroup): boolean =>
 
 /** A canary task that stays dead needs a restart, also when its error has no task left or has passed since. */
 const ErrorActions = ({ operation, group }: GroupProps) => {
-  const { state, pending, behind, triable, deadCanaries, wouldPass } = group;
+  const { state, pending, behind, triable, deadCanaries } = group;
   const disabledReason = useMissingPermission('operate');
   const resume = useResumeGroup(operation.id, group.group);
   const isDelayed =
@@ -99,7 +105,7 @@ const ErrorActions = ({ operation, group }: GroupProps) => {
         label={anyway}
         isHidden={!isBlocking}
         title={`${anyway}?`}
-        confirmLabel={wouldPass > 0 ? 'Go on out of order' : 'Go on without a canary'}
+        confirmLabel={describePassing(group) === null ? 'Go on without a canary' : 'Go on out of order'}
         onConfirm={(close) => resume.run({ restart: 'rest' }, { notify: close, notifyFailure })}
       >
         {describeAnyway(group)}

@@ -1,23 +1,29 @@
-import type { OperationDetail } from '@spool/contracts';
+import { describePassing, type OperationDetail, passingTasksOf } from '@spool/contracts';
 import { useGoOnAnyway } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
 import { showFailure } from '../../features/changes/toasts.js';
 import { ConfirmedAction } from '../../ui/buttons/buttons.js';
-import { describePassing } from './error-progress-text.js';
+
+/** Whether a resume would end the canary of a whole restart, and so change the order of a thread. */
+export const resumesOutOfOrder = (operation: OperationDetail): boolean =>
+  operation.state === 'paused' && describePassing(operation) !== null;
 
 /** Stops waiting for the canary. A canary task of a customer who is down can be retried for days. */
-export const GoOnAction = ({ operation: { id, state, groups } }: { readonly operation: OperationDetail }) => {
+export const GoOnAction = ({ operation }: { readonly operation: OperationDetail }) => {
+  const { id, state, groups } = operation;
   const { run, isPending } = useGoOnAnyway(id);
-  const waiting = groups?.filter((group) => group.state === 'canary');
-  const wouldPass = (waiting ?? []).reduce((sum, group) => sum + group.wouldPass, 0);
+  const passing = describePassing(passingTasksOf(operation));
+  const isWaiting = state === 'canary' && (groups?.some((group) => group.state === 'canary') ?? true);
+  const isResume = resumesOutOfOrder(operation);
   const hasStopped = groups?.some((group) => group.state === 'stopped') === true;
+  const label = isResume ? 'Resume' : 'Go on anyway';
   return (
     <ConfirmedAction
-      label="Go on anyway"
-      title="Go on anyway?"
-      confirmLabel={wouldPass > 0 ? 'Go on out of order' : 'Go on without a canary'}
+      label={label}
+      title={`${label}?`}
+      confirmLabel={passing === null ? 'Go on without a canary' : 'Go on out of order'}
       disabledReason={useMissingPermission('operate')}
-      isHidden={state !== 'canary' || waiting?.length === 0}
+      isHidden={!isWaiting && !isResume}
       isBusy={isPending}
       onConfirm={(close) =>
         run(undefined, {
@@ -26,7 +32,7 @@ export const GoOnAction = ({ operation: { id, state, groups } }: { readonly oper
         })
       }
     >
-      {describePassing(wouldPass)}
+      {passing !== null && `${passing} `}
       Spool restarts the remaining tasks without waiting for the canary tasks, which keep their retries.
       {hasStopped && ' Errors whose canary tasks died again stay stopped.'}
     </ConfirmedAction>

@@ -35,9 +35,10 @@ import { countColumn, type Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import { AbsoluteTime, RelativeTime } from '../../ui/time/time.js';
+import { CanaryWaits } from './canary-waits.js';
 import { describeUnfixed } from './error-progress-text.js';
 import { ErrorProgressList } from './error-progress.js';
-import { GoOnAction } from './go-on-action.js';
+import { GoOnAction, resumesOutOfOrder } from './go-on-action.js';
 import { OperationFilter } from './operation-filter.js';
 import { OperationBadge, ProgressBar, StatusAnnouncement } from './operation-progress.js';
 import { OperationTasks } from './operation-tasks.js';
@@ -155,7 +156,9 @@ const OperationActions = ({ operation }: OperationProps) => {
       <ActionButton
         label={isPaused ? 'Resume' : 'Pause'}
         variant={isPaused ? 'filled' : 'default'}
-        isHidden={isFinished(operation) || (isPaused && awaitsDecision(operation))}
+        isHidden={
+          isFinished(operation) || (isPaused && awaitsDecision(operation)) || resumesOutOfOrder(operation)
+        }
         {...button(isPaused ? 'resume' : 'pause')}
       />
       <GoOnAction operation={operation} />
@@ -334,6 +337,7 @@ export const OperationPage = () => {
               </output>
               <StatusAnnouncement operation={operation} />
               <ProgressBar operation={operation} />
+              <CanaryWaits operation={operation} />
               <PausedKeysNotice operation={operation} />
               <CanaryRestarts operation={operation} />
               <StillDead operation={operation} />

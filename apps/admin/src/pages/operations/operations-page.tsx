@@ -14,9 +14,9 @@ import { OperationBadge, OperationLink } from './operation-progress.js';
 const route = getRouteApi('/console/operations');
 
 /** The figure that matters most now. The list does not follow a restart that has left many tasks dead. */
-const describeResult = ({ action, done, undo, undone, current }: Operation): string => {
-  if (undo !== null) return `${formatCount(undone)} undone`;
-  if (current === undefined) return `${formatCount(done)} ${doneWord(action)}`;
+const describeResult = ({ action, done, undone, current }: Operation): string => {
+  if (current === undefined)
+    return undone > 0 ? `${formatCount(undone)} undone` : `${formatCount(done)} ${doneWord(action)}`;
   const dead = current.dead + current.pending;
   return dead > 0 ? `${formatCount(dead)} still dead` : `${formatCount(current.completed)} completed`;
 };

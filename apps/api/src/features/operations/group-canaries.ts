@@ -35,7 +35,7 @@ import {
 } from '../../store/operations/operation-groups.js';
 import { type CoveredTask, readAtPlaces, readPending } from '../../store/operations/operation-tasks.js';
 import type { OperationRecord } from '../../store/operations/operations.js';
-import { readHolds } from '../../store/threads/thread-holds.js';
+import { findPassable, maxCheckedTasks, readPassing } from './passing-tasks.js';
 
 /** Stores the operation's error groups. Throws `validation_failed` if there are too many. */
 export const createGroups = async (sql: Sql, operationId: string): Promise<void> => {
@@ -171,9 +171,6 @@ export const resumeGroupIn = async (
   return { deadIds: [], isChanged: after !== before && !before.isForced };
 };
 
-/** The maximum number of pending tasks to read when counting the blocked ones. It keeps polling an operation cheap. */
-const maxCheckedTasks = 50_000;
-
 type GroupError = Pick<OperationGroup, 'errorType' | 'message' | 'rootCause' | 'headline' | 'sharedText'>;
 
 /**
@@ -194,39 +191,25 @@ const readErrors = async (sql: Sql, groups: readonly StoredGroup[]): Promise<Map
   return errors;
 };
 
-/**
- * Returns a function that counts, for an error group, the pending tasks that share a thread with one of its dead canary
- * tasks. Restarting those tasks would let them overtake the canary. A thread that is on hold for the dead canary is not
- * counted, because the hold prevents overtaking.
- */
-const readPassing = async (sql: Sql, groups: readonly StoredGroup[], pending: readonly PendingPlace[]) => {
-  const byThread = Map.groupBy(
-    pending.filter(({ hold }) => hold !== 'own'),
-    ({ threadKey }) => threadKey,
-  );
-  const keys = groups
-    .flatMap(deathsOf)
-    .flatMap(({ threadKey }) => (threadKey !== null && byThread.has(threadKey) ? threadKey : []));
-  const holds = keys.length === 0 ? undefined : await readHolds(sql, keys);
-  return (group: StoredGroup): number => {
-    const open = deathsOf(group).flatMap(({ threadKey, deadId }) =>
-      threadKey === null || (deadId !== null && holds?.get(threadKey)?.deadTaskId === deadId)
-        ? []
-        : threadKey,
-    );
-    return [...new Set(open)].reduce((sum, key) => sum + (byThread.get(key)?.length ?? 0), 0);
-  };
-};
+/** The present ids of a group's unfinished canary tasks that keep back the later tasks of their threads. */
+const awaitedInThreads = (group: StoredGroup): string[] =>
+  group.isForced
+    ? []
+    : latestCanaries(group).flatMap(({ outcome, threadKey, newId }) =>
+        outcome === 'restarted' && threadKey !== null ? (newId ?? []) : [],
+      );
 
 /** Describes an operation's error groups for the API, largest first. */
 export const describeGroups = async (sql: Sql, id: string, size: number): Promise<OperationGroup[]> => {
   const groups = await readOperationGroups(sql, id);
   const countOf = await countGroupOutcomes(sql, id);
   const errors = await readErrors(sql, groups);
-  const pending = hasDeaths(groups) ? await readPendingPlaces(sql, id, 0, maxCheckedTasks) : [];
+  const passable = await findPassable(sql, groups.flatMap(awaitedInThreads).slice(0, limits.followedTasks));
+  const pending =
+    hasDeaths(groups) || passable.size > 0 ? await readPendingPlaces(sql, id, 0, maxCheckedTasks) : [];
   const blocked = findBlocked(pending, groups, size);
   const triable = findTriable(pending, groups, size);
-  const countPassing = await readPassing(sql, groups, pending);
+  const countPassing = await readPassing(sql, groups.flatMap(deathsOf), pending);
   const described = groups.map((stored): OperationGroup => {
     const { group, queue, sampleTaskId } = stored;
     return {
@@ -253,7 +236,10 @@ export const describeGroups = async (sql: Sql, id: string, size: number): Promis
       behind: blocked.filter((task) => task.behind === group).length,
       deadCanaries: deathsOf(stored).flatMap(({ deadId }) => deadId ?? []),
       triable: triable.filter((task) => task.group === group).length,
-      wouldPass: countPassing(stored),
+      ...countPassing(
+        deathsOf(stored),
+        awaitedInThreads(stored).flatMap((taskId) => passable.get(taskId) ?? []),
+      ),
     };
   });
   return described.toSorted((left, right) => right.total - left.total);

@@ -27,6 +27,7 @@ import { listQueues } from '../../store/queues/queues.js';
 import { selectLiveTasks, type TaskRecord } from '../../store/tasks/task-views.js';
 import { awaitsEnds } from './operation-steps.js';
 import { findOtherDead } from './other-dead.js';
+import { countPassingCanary } from './passing-tasks.js';
 
 type FollowedTask = BriefTask & { readonly latest: LatestRestart };
 
@@ -39,6 +40,8 @@ const lookupsPerTask = 10;
 const maxFollowedInList = 100;
 /** At most this many restarted tasks are checked for failed attempts. */
 const maxWatchedTasks = 100;
+/** A caller asks for the explanation of each of these tasks. */
+const maxAwaitedCanaries = 5;
 
 const pendingOf = ({ total, done, failed, undone }: Operation): number => total - done - failed - undone;
 
@@ -134,6 +137,17 @@ const findPausedKeys = async (
     : [...indexBy(paused, (one) => `${one.queue} ${one.limitKey}`).values()];
 };
 
+/** Picks a few of the canary tasks that an operation waits for. Like tasks usually wait for the same reason. */
+const pickAwaited = (operation: OperationDetail, tasks: readonly TaskRecord[]): string[] | undefined => {
+  const { state, groups } = operation;
+  if (groups === undefined ? state !== 'canary' : hasEnded(operation)) return undefined;
+  const canaries = groups?.flatMap((group) => (group.state === 'canary' ? group.canaries : []));
+  const ids = canaries && new Set(canaries.map(({ newId }) => newId));
+  const awaited = tasks.filter(({ id }) => ids?.has(id) ?? true);
+  const alike = Map.groupBy(awaited, ({ queue, type, phase }) => JSON.stringify([queue, type, phase]));
+  return [...alike.values()].flatMap(([first]) => first?.id ?? []).slice(0, maxAwaitedCanaries);
+};
+
 /**
  * Finds what is delaying a bulk restart: tasks that are being retried, and paused limit keys. It checks only a sample
  * of the restarted tasks that have not ended. Canary tasks come first in the sample, because the other tasks wait for
@@ -141,10 +155,11 @@ const findPausedKeys = async (
  */
 const findDelays = async (
   sql: Sql,
-  { id, verified, groups = [] }: OperationDetail,
+  operation: OperationDetail,
   followed: readonly FollowedTask[],
   caller: Caller,
-): Promise<Pick<OperationDetail, 'retrying' | 'pausedKeys'>> => {
+): Promise<Pick<OperationDetail, 'retrying' | 'pausedKeys' | 'awaitedCanaries'>> => {
+  const { id, verified, groups = [] } = operation;
   const restarted = verified.waiting === 0 ? [] : await readBriefTasks(sql, id, 'restarted', maxWatchedTasks);
   const live = [
     ...groups.flatMap(({ group, canaries }) =>
@@ -177,7 +192,11 @@ const findDelays = async (
             nextAttemptAt: lease === null ? isoTime(task.scheduledAtMs) : null,
           },
     );
-  return { retrying, pausedKeys: await findPausedKeys(sql, tasks) };
+  return {
+    retrying,
+    pausedKeys: await findPausedKeys(sql, tasks),
+    awaitedCanaries: pickAwaited(operation, tasks),
+  };
 };
 
 const withCurrentGroups = (
@@ -215,6 +234,7 @@ export const withResult = async (
       .filter(({ latest }) => latest.isOutdated !== true)
       .slice(0, limits.batchItems)
       .map(({ latest }) => latest.id),
+    ...(await countPassingCanary(sql, operation)),
     ...(await findDelays(sql, operation, followed, caller)),
   };
 };

@@ -90,7 +90,7 @@ const toViews = async (sql: Sql, rows: readonly ThreadRow[]): Promise<ThreadView
 };
 
 /** Reads threads in the order of `keys`. Unknown keys are left out. */
-const readThreads = async (sql: Sql, keys: readonly string[]): Promise<ThreadView[]> => {
+export const readThreads = async (sql: Sql, keys: readonly string[]): Promise<ThreadView[]> => {
   if (keys.length === 0) return [];
   const rows = await sql.rows<ThreadRow>(
     `SELECT ${columns} FROM threads t FORCE INDEX (PRIMARY) WHERE t.thread_key IN (?)`,

@@ -3,6 +3,8 @@ import {
   changedCounts,
   counted,
   currentPhrases,
+  describePassing,
+  passingTasksOf,
   type OperationDetail,
   type OperationGroup,
   type PreviewedGroup,
@@ -96,19 +98,16 @@ export const describeGoingOn = (id: string): string =>
   `To go on without the canary: spool operations resume ${id} --anyway`;
 
 /** If a restart waits for canary tasks that are failing or paused, says so and how it can go on. */
-export const describeDelayedCanary = ({
-  id,
-  state,
-  retrying = [],
-  pausedKeys = [],
-  groups,
-}: OperationDetail): string[] => {
+export const describeDelayedCanary = (operation: OperationDetail): string[] => {
+  const { id, state, retrying = [], pausedKeys = [], groups } = operation;
   if (state !== 'canary') return [];
   const canaryIds = groups && new Set(groups.flatMap(({ canaries }) => canaries.map(({ newId }) => newId)));
   const failing = retrying.find((task) => canaryIds?.has(task.id) ?? true);
-  if (failing === undefined) return pausedKeys.length === 0 ? [] : [describeGoingOn(id)];
+  const passing = describePassing(passingTasksOf(operation));
+  const goingOn = [describeGoingOn(id), ...(passing === null ? [] : [`If you do, ${passing}`])];
+  if (failing === undefined) return pausedKeys.length === 0 ? [] : goingOn;
   // The sentence names no task or error, because a command that follows the operation prints each new sentence.
-  return [`Operation ${id} waits for canary tasks that fail and are retried.`, describeGoingOn(id)];
+  return [`Operation ${id} waits for canary tasks that fail and are retried.`, ...goingOn];
 };
 
 const describeAnyway = (resume: string, { group, wouldPass }: OperationGroup): string =>

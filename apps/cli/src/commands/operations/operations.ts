@@ -4,10 +4,13 @@ import {
   counted,
   currentPhrases,
   describeAllClear,
+  describePassing,
   describeUndoEffects,
   operationAction,
   operationOutcome,
   operationState,
+  passingTasksOf,
+  reasonOfWait,
   traitsOf,
   unitOf,
   type Operation,
@@ -17,6 +20,7 @@ import {
   type OperationOutcome,
   type OperationState,
   type OperationTask,
+  type PassingTasks,
   type RepeatedFailure,
 } from '@spool/contracts';
 import { Option, type Command } from 'commander';
@@ -31,6 +35,7 @@ import {
   type Column,
   type ConfirmOptions,
 } from '../../terminal.js';
+import { describeWait, readCanaryWaits } from './canary-waits.js';
 import {
   describeCause,
   describeDelayedCanary,
@@ -64,13 +69,7 @@ const operationColumns: readonly Column<Operation>[] = [
   { title: 'STATE', value: ({ state, undo }) => (undo === null ? state : `${state}, undo ${undo}`) },
   { title: 'DONE', value: ({ done, total }) => `${done}/${total}`, align: 'right' },
   { title: 'FAILED', value: ({ failed }) => failed, align: 'right' },
-  {
-    title: 'RESULT',
-    value: (operation) =>
-      operation.undo === null
-        ? (describeCurrent(operation) ?? describeFirstEnds(operation))
-        : `${operation.undone} undone`,
-  },
+  { title: 'RESULT', value: (operation) => describeCurrent(operation) ?? describeFirstEnds(operation) },
   { title: 'QUEUES', value: ({ queues }) => truncate(queues.join(','), textColumns) },
   {
     title: 'FIRST ERROR',
@@ -112,8 +111,16 @@ const describeCurrent = ({ current }: Operation): string | null => {
 };
 
 /** A list does not follow the tasks of a restart in which many died again. */
-const describeFirstEnds = ({ action, verified: { passed, failedAgain } }: Operation): string | null =>
-  traitsOf(action).awaitsEnds === true ? `at first ${passed} completed, ${failedAgain} failed again` : null;
+const describeFirstEnds = ({
+  action,
+  undo,
+  undone,
+  verified: { passed, failedAgain },
+}: Operation): string | null => {
+  const ends =
+    traitsOf(action).awaitsEnds === true ? [`at first ${passed} completed, ${failedAgain} failed again`] : [];
+  return [...ends, ...(undo === null ? [] : [`${undone} undone`])].join(', ') || null;
+};
 
 const delaysOf = (operation: OperationDetail): string[] => [
   ...describePausedKeys(operation),
@@ -126,6 +133,7 @@ const showOperation = async (context: CommandContext, operation: OperationDetail
   const { verified, failures, failedAgain } = operation;
   const isRestart = traitsOf(operation.action).awaitsEnds === true;
   const allClear = describeAllClear(operation);
+  const atFirst = changedCounts(operation) === null ? '' : ' at first';
   await output.details([
     ['operation', operation.id],
     ['action', operation.action],
@@ -141,8 +149,8 @@ const showOperation = async (context: CommandContext, operation: OperationDetail
     ['  done', operation.done],
     ['  failed', operation.failed],
     ['  undone', operation.undone],
-    ['passed', isRestart ? verified.passed : null],
-    ['failed again', isRestart ? verified.failedAgain : null],
+    ['passed', isRestart ? `${verified.passed}${atFirst}` : null],
+    ['failed again', isRestart ? `${verified.failedAgain}${atFirst}` : null],
     ['deleted since', isRestart ? verified.deleted : null],
     ['still to end', isRestart ? verified.waiting : null],
     ['rate', operation.ratePerSecond === null ? null : `${operation.ratePerSecond} a second`],
@@ -157,6 +165,7 @@ const showOperation = async (context: CommandContext, operation: OperationDetail
   ]);
   await printGroups(context, operation);
   await printRetrying(context, operation);
+  for (const one of await readCanaryWaits(context, operation)) output.note(describeWait(one));
   for (const sentence of delaysOf(operation)) output.note(sentence);
   noteOtherDead(context, operation);
   if (failedAgain.length === 0 || operation.current?.completed === operation.total) return;
@@ -189,6 +198,8 @@ export interface FollowOptions {
 }
 
 const pollIntervalMs = 300;
+/** Most canaries end within this time, and need no explanation. */
+const explainIntervalMs = 5_000;
 
 const hasEnded = (operation: OperationDetail, { verify }: FollowOptions): boolean =>
   operation.finishedAt !== null &&
@@ -214,6 +225,13 @@ export const followOperation = async (
   const { client, output, signal } = context;
   const bar = new ProgressBar(output.terminal.stderr);
   const said = new Set<string>();
+  const sayOnce = (sentence: string, key = sentence): void => {
+    if (said.has(key)) return;
+    bar.clear();
+    output.note(sentence);
+    said.add(key);
+  };
+  let explainedAtMs = performance.now();
   const continues = `Operation ${id} continues. Show it: spool operations show ${id}; stop it: spool operations cancel ${id}`;
   output.terminal.ending.describe = () => `Show its state: spool operations show ${id}`;
   try {
@@ -226,10 +244,11 @@ export const followOperation = async (
         noteOtherDead(context, operation);
         throw new CommandError(describePause(operation), exitCodes.refused);
       }
-      for (const sentence of delaysOf(operation).filter((one) => !said.has(one))) {
-        bar.clear();
-        output.note(sentence);
-        said.add(sentence);
+      for (const sentence of delaysOf(operation)) sayOnce(sentence);
+      if (performance.now() - explainedAtMs >= explainIntervalMs) {
+        for (const one of await readCanaryWaits(context, operation))
+          sayOnce(describeWait(one), reasonOfWait(one));
+        explainedAtMs = performance.now();
       }
       bar.show(progressOf(operation));
       await wait(pollIntervalMs, undefined, { signal });
@@ -327,15 +346,27 @@ const resumeWhole = async (context: CommandContext, id: string, { anyway }: Resu
   return operation;
 };
 
+/** The tasks that a resume lets overtake canary tasks. Any resume ends the canary of a whole restart. */
+const passingAfter = (operation: OperationDetail, { group, anyway }: ResumeOptions): PassingTasks => {
+  if (operation.groups !== undefined && anyway !== true) return {};
+  if (group === undefined) return passingTasksOf(operation);
+  return operation.groups?.find((one) => one.group === group) ?? {};
+};
+
 const resume = async (context: CommandContext, id: string, options: ResumeOptions): Promise<void> => {
   const { client, output } = context;
   const { group, anyway, deadFirst } = options;
   if (deadFirst === true && (group === undefined || anyway === true))
     throw usageError('--dead-first needs --group, and excludes --anyway.');
+  const before = await ifReadable(client.operations.get(id));
   const { isUnchanged, state } = await (group === undefined
     ? resumeWhole(context, id, options)
     : resumeGroup(context, id, group, options));
-  if (isUnchanged !== true) return;
+  if (isUnchanged !== true) {
+    const passing = before === null ? null : describePassing(passingAfter(before, options));
+    if (passing !== null) output.warning(passing);
+    return;
+  }
   if (state === 'canary') output.note(describeGoingOn(id));
   const paused = state === 'paused' ? await ifReadable(client.operations.get(id)) : null;
   if (paused !== null) for (const line of describePause(paused).split('\n')) output.note(line);

@@ -196,7 +196,7 @@ const describeRun = ({ state, causes, next }: Explanation): string => {
 /** A cause or a next step may be about the head of the thread, and not about the explained task. */
 const isAboutOther = ({ taskId }: Cause | NextStep, id: string): boolean => (taskId ?? id) !== id;
 
-const describeCause = (cause: Cause, id: string): string => {
+export const describeCause = (cause: Cause, id: string): string => {
   const { code, taskId, workerId, queue, until, hidden, limitKey, holders = [] } = cause;
   const limited = limitKey === undefined ? `The queue ${queue ?? ''}` : `The key ${limitKey}`;
   const named = holders.map((one) => `${one.taskId} at ${one.workerId}`).join(', ');
