@@ -1,5 +1,5 @@
 /** How the console and the command line confirm an operation, so that it does no more than its preview said. */
-import { counted } from './counts.js';
+import { counted, formatCount } from './counts.js';
 import { limits } from './limits.js';
 import type { OperationPreview } from './operation-preview.js';
 import { actionTraits, coversEverything, type OperationAction, unitOf } from './operation.js';
@@ -31,6 +31,19 @@ export const describeReturning = ({ mayReturn = 0 }: Pick<OperationPreview, 'may
     ? null
     : `That includes ${counted(mayReturn, 'task that is', 'tasks that are')} running or being retried. Such a task is changed only if it matches when the operation starts.`;
 
+/** Names the limit keys whose tasks an operation would change; null if it knows of none. */
+export const describePreviewedKeys = ({ limitKeys }: Pick<OperationPreview, 'limitKeys'>): string | null => {
+  if (limitKeys === undefined || limitKeys.count === 0) return null;
+  const { count, largest, withoutKey, isAtLeast } = limitKeys;
+  const named = largest.slice(0, limits.suggestions);
+  const parts = [
+    ...named.map((one) => `${one.limitKey} (${formatCount(one.count)})`),
+    ...(count > named.length ? [counted(count - named.length, 'more key')] : []),
+    ...(withoutKey > 0 ? [`${counted(withoutKey, 'task')} without a key`] : []),
+  ];
+  return `Limit keys: ${parts.join(', ')}.${isAtLeast ? ' Spool has counted only some of the tasks, so there may be more.' : ''}`;
+};
+
 type Time = string | Date;
 
 /** An invalid `to` stays, so that Spool refuses it. */
@@ -51,7 +64,7 @@ interface DeadTaskList {
 }
 
 /**
- * Returns the `to` of an export, with which a later deletion selects no other tasks. It follows the latest death,
+ * Returns the `to` of an export, with which a later deletion leaves out later deaths. It follows the latest death,
  * because no clock of a client is exact enough. It also fixes an age in the search.
  */
 export const readExportEnd = async <To extends Time>(

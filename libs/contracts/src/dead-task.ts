@@ -191,11 +191,29 @@ export const deadTaskGroup = z.object({
     ),
   count: z.int().describe('How many tasks of the group are in the dead letter queue.'),
   matches: z
-    .object({ count: z.int(), isExact: z.boolean() })
+    .object({
+      count: z.int(),
+      isExact: z.boolean(),
+      threads: z.int().optional().describe('How many threads the matching tasks belong to.'),
+      example: z
+        .object({
+          errorType: z.string().nullable(),
+          message: z.string(),
+          rootCause: rootCause.optional(),
+          headline,
+          sharedText,
+        })
+        .optional()
+        .describe('The error of one matching task.'),
+    })
     .optional()
     .describe(
-      'How many of those tasks match `q`. It is missing if `q` selects the whole group, by its queue or by its note. `isExact` is false if Spool has counted only the newest tasks.',
+      'How many of those tasks match `q`. It is missing if `q` names only queues, or with `isFoundByNote`. `isExact` is false if Spool has counted only the newest tasks.',
     ),
+  isFoundByNote: z
+    .boolean()
+    .optional()
+    .describe('Present and true if `q` has found the group by its note, but none of its tasks.'),
   threads: z.int().describe('How many threads have a task of the group in the dead letter queue.'),
   firstSeenAt: timestampOut,
   lastSeenAt: timestampOut,

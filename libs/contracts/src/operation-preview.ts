@@ -97,6 +97,19 @@ export const operationPreview = z.object({
   groupCount: count
     .optional()
     .describe('The number of error groups of the eligible dead tasks. Present if `groups` is full.'),
+  limitKeys: z
+    .object({
+      count: count.describe('How many different limit keys the tasks have.'),
+      withoutKey: count.describe('How many tasks have no limit key.'),
+      largest: z
+        .array(z.object({ limitKey: z.string(), count }))
+        .describe(`The ${limits.filterValues} keys with the most tasks.`),
+      isAtLeast: z.boolean().describe('True if Spool has counted only 10,000 of the tasks.'),
+    })
+    .optional()
+    .describe(
+      'The limit keys of the eligible tasks. Only the first page of an action on tasks has this field, and only for a caller with the permission `read`.',
+    ),
   withoutThread: count,
   threadCount: count.describe(
     'The number of threads that the eligible tasks belong to, over all pages of `threads`.',

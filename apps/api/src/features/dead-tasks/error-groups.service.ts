@@ -34,6 +34,7 @@ import { readKeysOfGroups } from '../../store/monitoring/error-keys.js';
 import { hidePending } from '../../store/operations/pending-operations.js';
 import { readClock } from '../../store/sql/clock.js';
 import { groupsWithRootCauses } from '../../store/dead-tasks/death-errors.js';
+import { withMatches } from './group-matches.js';
 
 /** Reads groups of dead tasks with the same error, and changes their status. */
 @Injectable()
@@ -69,23 +70,8 @@ export class ErrorGroupsService {
         (row) => row,
         (row) => positionOfGroup(row, sort),
       );
-      const entries = Math.ceil(limits.histogramTextTasks / found.items.length);
-      const matchesOf = async ({ group, count: all }: DeadTaskGroup): Promise<DeadTaskGroup['matches']> => {
-        if (matched === undefined) return undefined;
-        const seen = matched.counts.get(group) ?? 0;
-        // Newer deaths of other groups can hide a group from the first count, so the page's groups share a second one.
-        const own =
-          matched.isExact || seen >= all
-            ? matched
-            : await countByGroup(sql, { ...selection, group }, entries);
-        const count = Math.max(seen, own.counts.get(group) ?? 0);
-        // A group without a matching task was found by its note, which stands for the whole group.
-        return count === 0 ? undefined : { count, isExact: own.isExact || count >= all };
-      };
       const groups = await toGroupResponses(sql, found.items);
-      const items = await Promise.all(
-        groups.map(async (group) => ({ matches: await matchesOf(group), ...group })),
-      );
+      const items = matched === undefined ? groups : await withMatches(sql, groups, selection, matched);
       return { ...found, items };
     });
   }

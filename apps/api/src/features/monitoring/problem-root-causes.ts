@@ -25,7 +25,7 @@ const findRecentGroups = async (sql: Sql, facts: ProblemFacts) => {
     const isOneOfSeveral = groups.length > 1;
     const selection = { queueIds: [queueId], threadKeys: null, before: null, from: fromMs };
     const deaths = isOneOfSeveral ? await countByGroup(sql, selection, limits.histogramTextTasks) : null;
-    const deathsOf = ({ group }: ErrorGroupRecord): number => deaths?.counts.get(group) ?? 0;
+    const deathsOf = ({ group }: ErrorGroupRecord): number => deaths?.counts.get(group)?.count ?? 0;
     const [group] = groups.toSorted((left, right) => deathsOf(right) - deathsOf(left));
     if (group !== undefined) found.set(queueId, { group, isOneOfSeveral });
   }

@@ -33,6 +33,7 @@ import {
 } from '../../store/operations/operation-subjects.js';
 import { hidePending } from '../../store/operations/pending-operations.js';
 import { countGroupsTouched, selectGroupsTouched } from '../../store/operations/previewed-groups.js';
+import { countKeysTouched } from '../../store/operations/previewed-keys.js';
 import { listQueues } from '../../store/queues/queues.js';
 import {
   readSurroundings,
@@ -88,6 +89,8 @@ export class OperationPreviewService {
           ? await hidePending(sql, await findOtherOperations(sql, selection), caller)
           : undefined,
         earlierDead: page.after === null ? await findEarlierDead(sql, selection, selected) : undefined,
+        limitKeys:
+          page.after === null && mayRead(caller) ? await countKeysTouched(sql, selection) : undefined,
         sideEffects:
           page.after === null ? await sideEffectsOf(sql, request, selection, finalTasks) : undefined,
       };

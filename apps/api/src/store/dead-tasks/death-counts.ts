@@ -37,19 +37,37 @@ const findWindow = async (sql: Sql, given: Omit<DeadTaskSelection, 'rows'>, entr
   return { matching, conditions, end };
 };
 
+/** The selected tasks of one error group. */
+export interface GroupCount {
+  readonly count: number;
+  readonly threads: number;
+  readonly sampleTaskId: string;
+}
+
 /** Counts the selected tasks by their error group, among the newest `entries` index entries. */
 export const countByGroup = async (
   sql: Sql,
   selection: Omit<DeadTaskSelection, 'rows'>,
   entries: number,
-): Promise<{ readonly counts: ReadonlyMap<string, number>; readonly isExact: boolean }> => {
+): Promise<{ readonly counts: ReadonlyMap<string, GroupCount>; readonly isExact: boolean }> => {
   if (selection.queueIds?.length === 0) return { counts: new Map(), isExact: true };
   const { matching, conditions, end } = await findWindow(sql, selection, entries);
-  const rows = await sql.rows<{ error_group: Buffer; count: number | string }>(
-    `SELECT t.error_group, COUNT(*) AS count ${matching} AND t.error_group IS NOT NULL GROUP BY t.error_group`,
+  const rows = await sql.rows<{
+    error_group: Buffer;
+    count: number | string;
+    threads: number | string;
+    id: string;
+  }>(
+    `SELECT t.error_group, COUNT(*) AS count, COUNT(DISTINCT t.thread_key) AS threads, MAX(t.id) AS id
+     ${matching} AND t.error_group IS NOT NULL GROUP BY t.error_group`,
     valuesOf(conditions),
   );
-  const counts = new Map(rows.map((row) => [row.error_group.toString('hex'), Number(row.count)]));
+  const counts = new Map(
+    rows.map((row) => [
+      row.error_group.toString('hex'),
+      { count: Number(row.count), threads: Number(row.threads), sampleTaskId: row.id },
+    ]),
+  );
   return { counts, isExact: end === null };
 };
 

@@ -188,21 +188,34 @@ const deadColumns: readonly Column<DeadTask>[] = [
 /** Only the last column may be long: any other one pads every row to its longest text. */
 const noteColumns = 30;
 
-const describeCount = ({ count, matches }: DeadTaskGroup): number | string =>
-  matches === undefined || matches.count === count
+const describeCount = ({ count, matches, isFoundByNote }: DeadTaskGroup): number | string => {
+  if (isFoundByNote === true) return `0 of ${count}`;
+  return matches === undefined || matches.count === count
     ? count
     : `${matches.count}${matches.isExact ? '' : '+'} of ${count}`;
+};
+
+const describeError = (group: DeadTaskGroup): string => {
+  const { count = group.count, example } = group.matches ?? {};
+  const cause = describeCause(example !== undefined && count < group.count ? example : group, count);
+  return group.isFoundByNote === true ? `(found by its note) ${cause}` : cause;
+};
 
 const groupColumns: readonly Column<DeadTaskGroup>[] = [
   { title: 'GROUP', value: ({ group }) => group },
   { title: 'QUEUE', value: ({ queue }) => queue },
   { title: 'DEAD', value: describeCount, align: 'right' },
-  { title: 'THREADS', value: ({ threads }) => threads, align: 'right' },
+  {
+    title: 'THREADS',
+    value: ({ threads, matches, isFoundByNote }) =>
+      isFoundByNote === true ? 0 : (matches?.threads ?? threads),
+    align: 'right',
+  },
   { title: 'FIRST', value: ({ firstSeenAt }) => formatTime(firstSeenAt) },
   { title: 'LAST', value: ({ lastSeenAt }) => formatTime(lastSeenAt) },
   { title: 'STATUS', value: ({ status }) => status },
   { title: 'NOTE', value: ({ note }) => truncate(note ?? '', noteColumns) },
-  { title: 'ERROR', value: (group) => describeCause(group, group.count), mayMoveBelow: true },
+  { title: 'ERROR', value: describeError, mayMoveBelow: true },
 ];
 
 type GroupOptions = PagingOptions & DeadFilterOptions & Pick<DeadTaskGroupQuery, 'status' | 'sort'>;

@@ -7,6 +7,7 @@ import {
   createConfirmed,
   describeExcess,
   describePending,
+  describePreviewedKeys,
   describeRanPast,
   describeReturning,
   limits,
@@ -194,6 +195,8 @@ export const runOperation = async (
   const byQueue = describeQueues(preview);
   const subjects = `${counted(eligible, subject)}${byQueue === '' ? '' : ` (${byQueue})`}`;
   noteGroups(context, preview);
+  const keys = describePreviewedKeys(preview);
+  if (keys !== null) output.note(keys);
   for (const { code, count } of preview.notEligible)
     output.note(
       `${count} left out: ${code}${code === 'superseded' ? ' by newer tasks. To run one anyway, name its id.' : ''}`,
