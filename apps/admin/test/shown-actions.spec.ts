@@ -26,11 +26,18 @@ describe('A searched error', () => {
   it.each(['oldest', 'newest'])('has its %s matches in its row, its export and its deletion', async (age) => {
     const queue = await calls.makeQueue();
     const fail = (count, name) =>
-      makeDead(calls, queue, repeat(count), { error: { message: `No seats left in "${name}"` } });
+      makeDead(
+        calls,
+        queue,
+        repeat(count).map((_, at) => ({ threadId: `${queue}-${count}-${at}` })),
+        { error: { message: `No seats left in "${name}"` } },
+      );
     const parts = [() => fail(4, 'acme'), () => fail(27, 'globex')];
     for (const part of age === 'oldest' ? parts : parts.toReversed()) await part();
     const page = await stage.open(`/dlq?queue=${queue}&q=acme`);
     await expectShown(rowsOf(page, 'Errors').filter({ hasText: '4 of 31' }));
+    expect(await rowsOf(page, 'Errors').innerText()).toContain('acme');
+    await expectShown(rowsOf(page, 'Errors').getByRole('cell', { name: '4', exact: true }));
     await rowsOf(page, 'Errors').getByRole('link').first().click();
     await expectRowCount(page, 'Dead tasks', 4);
     await page.goBack();
@@ -42,15 +49,14 @@ describe('A searched error', () => {
     await expectShown(page.getByRole('toolbar').getByText('1 error, 4 tasks'));
     await expectNoBarrier(page);
     expect(await countExport(page, 'Export the selected errors')).toBe(4);
-    await fail(1, 'acme');
     await button(page, 'Delete…').click();
     await button(page, 'Delete 4 tasks').click();
 
     await expectShown(page.getByText('4 tasks are deleted.'));
-    expect(await calls.deadTasks({ queue })).toHaveLength(28);
+    expect(await calls.deadTasks({ queue })).toHaveLength(27);
   });
 
-  it('stands for all its tasks if its note matches, and is not mixed with a part of another error', async () => {
+  it('is marked if only its note matches, and then selects no task', async () => {
     const queue = await calls.makeQueue();
     const fail = (count, message) => makeDead(calls, queue, repeat(count), { error: { message } });
     await fail(5, 'The certificate has expired');
@@ -59,40 +65,20 @@ describe('A searched error', () => {
     await fail(1, 'No seats left in "JIRA-4711"');
     await fail(2, 'No seats left in "globex"');
     const page = await stage.open(`/dlq?queue=${queue}&q=JIRA-4711`);
-    await page.getByRole('link', { name: /^Restart all 5 of/ }).click();
-    await expectShown(button(page, 'Restart 5 tasks'));
-    await page.goBack();
+    const noted = rowsOf(page, 'Errors').filter({ hasText: 'found by its note' });
+    await expectShown(noted.filter({ hasText: '0 of 5' }));
+    expect(await noted.getByRole('link', { name: /^Restart/ }).count()).toBe(0);
 
-    const tick = (text) => rowsOf(page, 'Errors').filter({ hasText: text }).getByRole('checkbox');
-    await tick('certificate').check();
-    await tick('1 of 3').check();
+    await noted.getByRole('checkbox').check();
     for (const name of ['Restart…', 'Delete…', 'Export the selected errors'])
       expect(await button(page.getByRole('toolbar'), name).isDisabled()).toBe(true);
-    await tick('1 of 3').uncheck();
-    await expectShown(page.getByRole('toolbar').getByText('1 error, 5 tasks'));
-    await button(page, 'Restart…').click();
+    await rowsOf(page, 'Errors').filter({ hasText: '1 of 3' }).getByRole('checkbox').check();
+    await expectShown(page.getByRole('toolbar').getByText('2 errors, 1 task'));
+    await expectNoBarrier(page);
+    await button(page, 'Delete…').click();
 
-    await expectShown(button(page, 'Restart 5 tasks'));
+    await expectShown(button(page, 'Delete 1 task'));
   });
-});
-
-it('The deletion after an export leaves out later deaths, also after a reload, until they are included', async () => {
-  const [queue, other] = [await calls.makeQueue(), await calls.makeQueue()];
-  await makeDead(calls, queue, repeat(20));
-  const page = await stage.open(`/dlq?queue=${queue}&view=tasks`);
-  expect(await countExport(page, 'Export')).toBe(20);
-  for (const name of [queue, other]) await makeDead(calls, name, repeat(1));
-
-  await button(page, 'Delete matching…').click();
-  await expectShown(button(page, 'Delete 20 tasks'));
-  await page.reload();
-  await expectShown(button(page, 'Delete 20 tasks'));
-  await expectNoBarrier(page);
-  await page.goto(page.url().replace(queue, other));
-  await expectShown(button(page, 'Delete 1 task'));
-  await page.goBack();
-  await button(page, 'Include them').click();
-  await expectShown(button(page, 'Delete 21 tasks'));
 });
 
 it('A purge is refused if a colleague has moved tasks in, although workers have kept the count down', async () => {

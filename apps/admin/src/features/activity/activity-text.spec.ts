@@ -19,7 +19,10 @@ describe('An entry of the activity', () => {
       entry('dead-task.restart', 'task:7', { after: { payloadReplaced: true, payloadChanged: false } }),
       'restarted dead task {target} in {queue}',
     ],
-    [entry('dead-task.export', 'task', { after: { format: 'csv' } }), 'exported dead tasks in {queue}'],
+    [
+      entry('dead-task.export', 'task', { after: { format: 'csv' } }),
+      'started an export of dead tasks in {queue}',
+    ],
     [entry('task.cancel', 'task', { after: { tasks: 1_000 }, queue: null }), 'cancelled 1,000 tasks'],
     [
       entry('dead-task.restart', 'operation:3', { after: { action: 'restart', total: 1_175 } }),

@@ -74,7 +74,7 @@ const phrases: Readonly<Partial<Record<AuditAction, Phrase>>> = {
     onTasks('restarted', 'dead task')(entry) +
     (entry.after?.['payloadChanged'] === true ? ' with an edited payload' : ''),
   'dead-task.delete': onTasks('deleted', 'dead task'),
-  'dead-task.export': onTasks('exported', 'dead task'),
+  'dead-task.export': onTasks('started an export of', 'dead task'),
   'dead-task-group.update': describeGroup,
   'schedule.put': createdOrChanged('{target} {in}'),
   'schedule.patch': 'changed {target} {in}',

@@ -65,7 +65,7 @@ export const taskSearch = z.object({
 export type TaskTab = NonNullable<z.output<typeof taskSearch>['tab']>;
 
 /** The list of tasks; `q` is the filter as it is typed, `open` the id in the panel. */
-export const tasksSearch = taskSearch.extend({ q: text, open: text });
+export const tasksSearch = taskSearch.extend({ q: text, terms: text, open: text });
 
 export type TasksSearch = z.output<typeof tasksSearch>;
 
@@ -113,6 +113,8 @@ const deadTaskSearch = z.object({
   error: text,
   group: text,
   q: text,
+  /** The words of the search that have become exact terms, or that the operator has widened again. */
+  terms: text,
   from: text,
   to: text,
 });

@@ -1,4 +1,4 @@
-/** Saves a list as a file. A toast shows the progress, so the export outlives its page. */
+/** Downloads a list as a file. A toast shows the progress, so the export outlives its page. */
 import { Button } from '@mantine/core';
 import { notifications } from '@mantine/notifications';
 import { counted, formatCount, markedCsvLine } from '@spool/contracts';
@@ -18,15 +18,15 @@ interface FileExport<Row> {
   readonly lineOf: (row: Row) => string;
   /** Words a number of rows, such as "3 tasks". */
   readonly describeCount: (count: number) => string;
-  /** Yields the rows page by page. If it throws, nothing is saved. */
+  /** Yields the rows page by page. If it throws, the browser gets no file. */
   readonly read: (signal: AbortSignal) => AsyncIterable<readonly Row[]>;
   /** The expected number of rows, if it is known. */
   readonly total?: number | undefined;
-  /** Says what the saved file lacks; null if it lacks nothing. */
+  /** Says what the file lacks; null if it lacks nothing. */
   readonly describeGaps?: (count: number) => string | null;
 }
 
-/** Hands a file to the browser's downloads. */
+/** Hands a file to the browser's downloads. A page cannot learn whether the browser has saved it. */
 export const saveFile = (name: string, content: Blob): void => {
   const url = URL.createObjectURL(content);
   Object.assign(document.createElement('a'), { href: url, download: name }).click();
@@ -49,7 +49,7 @@ const progressOf = <Row,>(count: number, { total, describeCount }: FileExport<Ro
 const running = new Set<string>();
 
 /**
- * Reads all rows, saves the file, and resolves to whether it has. It keeps only the lines of each page, in a blob
+ * Reads all rows, hands the file to the browser, and resolves to whether it has. It keeps only the lines of each page, in a blob
  * outside the page's heap.
  */
 export const exportFile = async <Row,>(request: FileExport<Row>): Promise<boolean> => {
@@ -83,10 +83,10 @@ export const exportFile = async <Row,>(request: FileExport<Row>): Promise<boolea
       fileName,
       new Blob(parts, { type: csvHeader === undefined ? 'application/x-ndjson' : 'text/csv' }),
     );
-    const saved = `Exported ${describeCount(count)}`;
+    const started = `The download of ${describeCount(count)} has started`;
     const gaps = describeGaps?.(count) ?? null;
-    if (gaps === null) showSuccess(`${saved}.`);
-    else showFailure(`${saved}, with gaps`, new Error(gaps));
+    if (gaps === null) showSuccess(`${started}.`);
+    else showFailure(`${started}, with gaps`, new Error(gaps));
     return true;
   } catch (error) {
     if (controller.signal.aborted) showSuccess('The export was cancelled, and nothing was saved.');
@@ -102,7 +102,7 @@ interface CsvExport<Row> extends Omit<FileExport<Row>, 'csvHeader' | 'lineOf' | 
   readonly columns: CsvColumns<Row>;
 }
 
-/** Saves a list of tasks as a CSV file for people. */
+/** Downloads a list of tasks as a CSV file for people. */
 export const exportCsv = <Row,>({ columns, ...request }: CsvExport<Row>): Promise<boolean> =>
   exportFile({
     ...request,

@@ -25,6 +25,8 @@ interface ErrorCauseProps extends ListedError {
   readonly compact?: boolean;
   /** Like `compact`, in one line. */
   readonly inline?: boolean;
+  /** Begins the second line of a row. */
+  readonly remark?: string | undefined;
 }
 
 interface Cause extends RootCause, Pick<ListedError, 'sharedText'> {
@@ -145,9 +147,9 @@ const CauseBlock = ({ error, cause }: { readonly error: ReportedError; readonly 
 export const ErrorAbove = () => <span className="faint">The error above</span>;
 
 /** An error by its root cause. A row leads with the headline, and a page also has the message and the trace. */
-export const ErrorCause = ({ compact = false, inline = false, ...listed }: ErrorCauseProps) => {
+export const ErrorCause = ({ compact = false, inline = false, remark, ...listed }: ErrorCauseProps) => {
   const { error, rootCause, headline, sharedText, limitKeys } = listed;
-  const keys = limitKeys === undefined ? '' : describeErrorKeys(limitKeys);
+  const keys = [remark, limitKeys && describeErrorKeys(limitKeys)].filter(Boolean).join(' · ');
   const { type, message, stack } = error;
   const cause = useMemo(
     () => findCause({ error: { type, message, stack }, rootCause, headline, sharedText }),

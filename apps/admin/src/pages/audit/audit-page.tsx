@@ -140,7 +140,7 @@ const ExportActions = ({ filter }: { readonly filter: AuditFilter }) => {
       const { entries, isTruncated } = await readEntries((page) => readAuditPage(filter, page));
       saveFile(name, new Blob([format(entries)], { type }));
       const older = isTruncated ? '; older ones are left out: narrow the filter to export them' : '';
-      showSuccess(`Exported ${counted(entries.length, 'entry', 'entries')}${older}`);
+      showSuccess(`The download of ${counted(entries.length, 'entry', 'entries')} has started${older}.`);
     } catch (error) {
       showFailure('Nothing was exported', errorOf(error));
     } finally {

@@ -165,7 +165,7 @@ const exactMatch = { exact: true } as const;
 
 /** A switch keeps the whole search. So a search that only tasks can match has no link to the errors. */
 const ViewSwitch = ({ search }: { readonly search: DlqSearch }) => {
-  const { queue, status, order } = search;
+  const { queue, terms, status, order } = search;
   const parts = searchPartsOf({ ...search, queue: undefined });
   const ofTasks = parts.filter((part) => !isPartOfGroups(part));
   const q = formatFilter(parts);
@@ -183,7 +183,7 @@ const ViewSwitch = ({ search }: { readonly search: DlqSearch }) => {
   return (
     <nav className="view-switch" aria-label="View">
       {ofTasks.length === 0 ? (
-        link('By error', isOfTasks ? { queue, q, status, order, view } : search, !isOfTasks)
+        link('By error', isOfTasks ? { queue, q, terms, status, order, view } : search, !isOfTasks)
       ) : (
         <ActionButton
           label="By error"

@@ -24,16 +24,24 @@ import { RelativeTime } from '../../ui/time/time.js';
 import { DeadSearchBar, type DlqViewProps } from './dead-search-bar.js';
 import { ErrorSelectionBar, matchCountOf } from './error-selection-bar.js';
 
+/** The error of a row. A search that selects only some of its tasks shows the message of one of those. */
+const shownErrorOf = (row: DeadTaskGroup) => {
+  const { count = row.count, example } = row.matches ?? {};
+  return example === undefined || count >= row.count
+    ? errorOfGroup(row, row.count)
+    : errorOfGroup(example, count);
+};
+
 /** Many errors of a queue have the same class, so only the headline tells them apart. */
 const nameOf = (group: DeadTaskGroup): string => {
-  const error = errorOfGroup(group, group.count);
+  const error = shownErrorOf(group);
   const names = namesOfError(shownHeadline(error), error.sharedText);
   return `${group.rootCause?.type ?? group.errorType ?? 'the error'} in ${group.queue}: ${names.join('. ')}`;
 };
 
-/** The filter of a row's tasks. An error that was found only by its note has no matches, and leads to all its tasks. */
-const filterOf = ({ group, queue, matches }: DeadTaskGroup, search: DlqSearch) => ({
-  ...(matches === undefined ? {} : deadTaskFilterOf(search)),
+/** The filter of a row's tasks. An error that was found only by its note has no matches, so its page shows all its tasks. */
+const filterOf = ({ group, queue, isFoundByNote }: DeadTaskGroup, search: DlqSearch) => ({
+  ...(isFoundByNote === true ? {} : deadTaskFilterOf(search)),
   group,
   queue,
 });
@@ -42,7 +50,8 @@ const RestartLink = ({ row, search }: { readonly row: DeadTaskGroup; readonly se
   const count = matchCountOf(row);
   const isAll = count === row.count;
   return (
-    useMayOpen()('/dlq/plan') && (
+    useMayOpen()('/dlq/plan') &&
+    count > 0 && (
       <Link
         to="/dlq/plan"
         search={{ action: 'restart', ...filterOf(row, search) }}
@@ -68,20 +77,25 @@ const DeadCount = ({ row }: { readonly row: DeadTaskGroup }) => {
   );
 };
 
+const ErrorLink = ({ row, search }: { readonly row: DeadTaskGroup; readonly search: DlqSearch }) => {
+  const error = shownErrorOf(row);
+  return (
+    <Link
+      to="/dlq"
+      search={filterOf(row, search)}
+      className="error-name"
+      title={error.sharedText ?? (error.rootCause ?? error.error).message}
+    >
+      <ErrorCause compact {...error} remark={row.isFoundByNote === true ? 'found by its note' : undefined} />
+    </Link>
+  );
+};
+
+const threadCountOf = ({ isFoundByNote, matches, threads }: DeadTaskGroup): number =>
+  isFoundByNote === true ? 0 : (matches?.threads ?? threads);
+
 const columnsOf = (search: DlqSearch): readonly Column<DeadTaskGroup>[] => [
-  errorColumnOf(
-    (row) => (
-      <Link
-        to="/dlq"
-        search={filterOf(row, search)}
-        className="error-name"
-        title={row.sharedText ?? (row.rootCause ?? row).message}
-      >
-        <ErrorCause compact {...errorOfGroup(row, row.count)} />
-      </Link>
-    ),
-    { hasTwoLines: true },
-  ),
+  errorColumnOf((row) => <ErrorLink row={row} search={search} />, { hasTwoLines: true }),
   queueColumn({ showsOnPhone: true, share: 300 }),
   {
     name: 'Status, last day',
@@ -102,7 +116,7 @@ const columnsOf = (search: DlqSearch): readonly Column<DeadTaskGroup>[] => [
     align: 'end',
     cell: (row) => <DeadCount row={row} />,
   },
-  countColumn('Threads', ({ threads }) => threads, { width: 68, showsOnPhone: false }),
+  countColumn('Threads', threadCountOf, { width: 68, showsOnPhone: false }),
   ageColumn('Last seen', ({ lastSeenAt }) => lastSeenAt, {
     width: 94,
     phoneWidth: ageWidth,
@@ -157,7 +171,7 @@ export const ErrorGroupList = ({ search, onChange }: DlqViewProps) => {
       {q !== undefined && (
         <p className="group-search-hint faint">
           This list searches the newest {formatCount(limits.histogramTextTasks)} dead tasks.{' '}
-          <Link to="/dlq" search={{ queue, q, view: 'tasks' }}>
+          <Link to="/dlq" search={{ queue, q, terms: search.terms, view: 'tasks' }}>
             Search every dead task
           </Link>
         </p>

@@ -7,7 +7,8 @@ import { useSelectionAnnouncement } from '../../ui/selection-announcement.js';
 import { ExportMenu } from './export-menu.js';
 
 /** The number of an error's tasks that the search selects. */
-export const matchCountOf = ({ matches, count }: DeadTaskGroup): number => matches?.count ?? count;
+export const matchCountOf = ({ isFoundByNote, matches, count }: DeadTaskGroup): number =>
+  isFoundByNote === true ? 0 : (matches?.count ?? count);
 
 interface ErrorSelectionBarProps {
   readonly errors: readonly DeadTaskGroup[];
@@ -19,8 +20,8 @@ interface ErrorSelectionBarProps {
 }
 
 /** The search of tasks acts on any number of errors, but it cannot filter by their status. */
-const SearchLink = ({ search: { queue, q, status } }: Pick<ErrorSelectionBarProps, 'search'>) => (
-  <Link to="/dlq" search={{ queue, q, view: 'tasks' }}>
+const SearchLink = ({ search: { queue, q, terms, status } }: Pick<ErrorSelectionBarProps, 'search'>) => (
+  <Link to="/dlq" search={{ queue, q, terms, view: 'tasks' }}>
     Show all matching tasks{status !== undefined && ', of errors with any status'}
   </Link>
 );
@@ -36,14 +37,8 @@ export const ErrorSelectionBar = ({
   const navigate = useNavigate();
   const tooMany =
     errors.length > limits.filterValues ? `Select ${limits.filterValues} errors at most.` : null;
-  // An error that was found by its note stands for all its tasks, so the filter must leave out the search.
-  const hasWhole = errors.some(({ matches }) => matches === undefined);
-  const isMixed = hasWhole && errors.some((error) => matchCountOf(error) < error.count);
-  const refusal =
-    tooMany ??
-    (isMixed
-      ? 'Select the errors that were found by their note separately. The search matches only some tasks of the others.'
-      : null);
+  const matched = errors.filter((error) => matchCountOf(error) > 0);
+  const refusal = tooMany ?? (matched.length === 0 ? 'The search matches only the note, and no task.' : null);
   const disabledReason = useMissingPermission('operate') ?? refusal;
   const count = errors.reduce((sum, error) => sum + matchCountOf(error), 0);
   const tasks = `${errors.some(({ matches }) => matches?.isExact === false) ? 'at least ' : ''}${counted(count, 'task')}`;
@@ -51,8 +46,8 @@ export const ErrorSelectionBar = ({
   if (errors.length === 0) return null;
   const missesErrors = areAllTicked && hasMore;
   const filter = {
-    ...deadTaskFilterOf(hasWhole ? { queue: search.queue } : search),
-    group: errors.map(({ group }) => group).join(','),
+    ...deadTaskFilterOf(search),
+    group: matched.map(({ group }) => group).join(','),
   };
   const plan = (action: 'restart' | 'delete') => ({
     disabledReason,

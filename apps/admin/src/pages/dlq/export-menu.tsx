@@ -16,7 +16,6 @@ import { deadTaskQueryOf, type DlqSearch } from '../../features/addresses/search
 import { exportCsv, type CsvColumns } from '../../features/changes/file-export.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { shortTypeOf, shownHeadline } from '../../features/errors/error-text.js';
-import { rememberExport } from '../../features/search/exports.js';
 import { withBasePath } from '../../ui/base-path.js';
 import { PopoverAction, PopoverList } from '../../ui/forms/popover-list.js';
 import { serverNowMs } from '../../ui/time/clock.js';
@@ -63,14 +62,13 @@ const countExport = async (filter: Filter, ids: readonly string[]): Promise<stri
 };
 
 /** The browser saves the response itself, so no part of it passes through the page. */
-const download = async (format: ExportFormat, { filter, ids }: Exported): Promise<boolean> => {
+const download = async (format: ExportFormat, { filter, ids }: Exported): Promise<void> => {
   const tasks = await countExport(filter, ids);
   const href = addressOf({ ...filter, format, ids: ids.length === 0 ? undefined : ids.join(',') });
   Object.assign(document.createElement('a'), { href, download: '' }).click();
   showSuccess(
     `The download of ${tasks} has started. Any hidden values of payloads are missing, and read ${redactionMark}. To run the tasks elsewhere, use spool enqueue --tasks.`,
   );
-  return true;
 };
 
 const shortColumns: CsvColumns<DeadTask> = {
@@ -127,13 +125,12 @@ const choices = [
 ];
 
 const runExport = async (
-  save: (tasks: Exported) => Promise<boolean>,
+  save: (tasks: Exported) => Promise<unknown>,
   { search, ids = [] }: ExportMenuProps,
 ): Promise<void> => {
   try {
     const to = await readExportEnd(client.deadTasks, search, serverNowMs());
-    const isSaved = await save({ filter: deadTaskQueryOf({ ...search, to }), ids });
-    if (isSaved && ids.length === 0 && to !== undefined) rememberExport(search, to);
+    await save({ filter: deadTaskQueryOf({ ...search, to }), ids });
   } catch (error) {
     showFailure('Nothing was exported', errorOf(error));
   }

@@ -1,5 +1,6 @@
 import { Button } from '@mantine/core';
 import { counted, formatCount, type PreviewedThread } from '@spool/contracts';
+import type { usePreview } from '../../api/operations.js';
 import { TaskLink, scopedThreadColumn } from '../../features/addresses/links.js';
 import { Section } from '../../ui/page/page.js';
 import type { Column } from '../../ui/tables/columns.js';
@@ -55,14 +56,16 @@ const threadColumns: readonly Column<PreviewedThread>[] = [
 const isOvertaken = ({ ranPast }: PreviewedThread): boolean => ranPast > 0;
 const hasLaterAhead = ({ laterAhead = 0 }: PreviewedThread): boolean => laterAhead > 0;
 
-interface OvertakenProps extends Pick<AffectedThreadsProps, 'threads' | 'hasMore'> {
-  /** The time of the oldest completion that was searched; undefined when the search reached every first failure. */
-  readonly lookedBackTo: string | undefined;
+interface AffectedThreadsProps {
+  /** The threads that the preview has checked so far. */
+  readonly threads: readonly PreviewedThread[];
+  readonly pages: ReturnType<typeof usePreview>;
 }
 
 /** Whether later tasks run before the restarted ones: above the button that starts the restart. */
-export const Overtaken = ({ threads, hasMore, lookedBackTo }: OvertakenProps) => {
-  const which = hasMore ? `the first ${formatCount(threads.length)} threads` : 'these threads';
+export const Overtaken = ({ threads, pages }: AffectedThreadsProps) => {
+  const lookedBackTo = pages.data?.pages.flatMap((page) => page.lookedBackTo ?? []).at(-1);
+  const which = pages.hasNextPage ? `the first ${formatCount(threads.length)} threads` : 'these threads';
   const overtaken = threads.filter(isOvertaken).length;
   const withLaterAhead = threads.filter(hasLaterAhead).length;
   const isWhole = lookedBackTo === undefined;
@@ -86,16 +89,8 @@ export const Overtaken = ({ threads, hasMore, lookedBackTo }: OvertakenProps) =>
   );
 };
 
-interface AffectedThreadsProps {
-  /** The threads that the preview has checked so far. */
-  readonly threads: readonly PreviewedThread[];
-  readonly hasMore: boolean;
-  readonly isLoadingMore: boolean;
-  readonly onLoadMore: () => void;
-}
-
 /** The threads in which later tasks run before the restarted ones. */
-export const AffectedThreads = ({ threads, hasMore, isLoadingMore, onLoadMore }: AffectedThreadsProps) => {
+export const AffectedThreads = ({ threads, pages }: AffectedThreadsProps) => {
   const changed = threads.filter((thread) => isOvertaken(thread) || hasLaterAhead(thread));
   return (
     <>
@@ -109,9 +104,14 @@ export const AffectedThreads = ({ threads, hasMore, isLoadingMore, onLoadMore }:
           />
         </Section>
       )}
-      {hasMore && (
+      {pages.hasNextPage && (
         <div className="page-section">
-          <Button variant="default" size="xs" loading={isLoadingMore} onClick={onLoadMore}>
+          <Button
+            variant="default"
+            size="xs"
+            loading={pages.isFetchingNextPage}
+            onClick={() => void pages.fetchNextPage()}
+          >
             Check the order of more threads
           </Button>
         </div>

@@ -247,12 +247,13 @@ interface BulkActionFormProps {
   readonly reason: string;
   /** Whether the preview is not that of the selection which the page shows. */
   readonly isOutdated: boolean;
+  readonly isDownloading: boolean;
   readonly onPreview: () => void;
 }
 
 /** The options of a bulk action, and the button that starts it. Enter in a field starts nothing. */
 export const BulkActionForm = (props: BulkActionFormProps) => {
-  const { operation, preview, first, reason, isOutdated, onPreview } = props;
+  const { operation, preview, first, reason, isOutdated, isDownloading, onPreview } = props;
   const { action } = operation;
   const navigate = useNavigate();
   const missing = useMissingPermission('operate');
@@ -269,6 +270,7 @@ export const BulkActionForm = (props: BulkActionFormProps) => {
   const isRestart = action === 'restart';
   const incomplete = useWatch({ control, name: 'value' }) === null ? incompleteTimeText : null;
   const outdated = isOutdated || refused?.preview === preview ? 'The preview is out of date.' : null;
+  const awaited = isDownloading ? 'Wait for the download, or cancel it.' : null;
   const submit = form.handleSubmit((values) =>
     create.run(withOptions(asPreviewed(operation, preview), values, preview), {
       onSuccess: (created) => {
@@ -290,7 +292,7 @@ export const BulkActionForm = (props: BulkActionFormProps) => {
           action={action}
           count={preview.eligible}
           mustType={needsTypedCount(withoutEnd(operation), preview.eligible)}
-          disabledReason={missing ?? incomplete ?? outdated ?? describeNoMatch(operation, preview)}
+          disabledReason={missing ?? incomplete ?? awaited ?? outdated ?? describeNoMatch(operation, preview)}
           isBusy={create.isPending}
           note={isRestart ? describeCanary(canary, preview) : undefined}
           onStart={() => void submit()}

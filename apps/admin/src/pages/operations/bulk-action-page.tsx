@@ -4,6 +4,7 @@ import {
   asPreviewed,
   coversEverything,
   type DeadTaskGroup,
+  describePreviewedKeys,
   describeReturning,
   describeSideEffects,
   formatCount,
@@ -34,18 +35,18 @@ import {
 import { PendingNotice } from '../../features/operations/pending-operations.js';
 import { SideEffectsWarning } from '../../features/operations/side-effects.js';
 import { ErrorNotice } from '../../features/reads/query-result.js';
-import { forgetExports, useExportEnd } from '../../features/search/exports.js';
+import { useExactDeadTerms, WidenOffer } from '../../features/search/exact-terms.js';
 import { describeMatches } from '../../features/search/search-text.js';
-import { HoldNotice } from '../../features/task-actions/death-hold.js';
 import { EarlierDeadWarning } from '../../features/task-actions/earlier-dead.js';
 import { StatusBadge } from '../../features/tasks/task-status.js';
-import { ActionButton } from '../../ui/buttons/buttons.js';
 import { ChoiceFilter } from '../../ui/forms/filters.js';
 import { Page, Section } from '../../ui/page/page.js';
 import type { Column } from '../../ui/tables/columns.js';
 import { DataTable } from '../../ui/tables/data-table.js';
 import { serverNowMs } from '../../ui/time/clock.js';
 import { AffectedThreads, Overtaken } from './affected-threads.js';
+import { IsolatedText } from '../../ui/text/text.js';
+import { DownloadAction, useDownload } from './bulk-action-download.js';
 import { BulkActionForm, withoutEnd } from './bulk-action-form.js';
 import { SkipToConfirmation } from './bulk-action-start.js';
 import { countErrors } from './canary-plan.js';
@@ -84,6 +85,7 @@ const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => 
   const { action, eligible, total, notEligible, queues, withoutThread, threadCount, groups = [] } = preview;
   const paused = queues.filter((queue) => queue.paused);
   const returning = describeReturning(preview);
+  const keys = describePreviewedKeys(preview);
   const nonZero = (name: string, count: number) => count > 0 && { [name]: formatCount(count) };
   const sums = {
     [`would be ${doneWord(action)}`]: formatCount(eligible),
@@ -106,6 +108,11 @@ const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => 
           </div>
         ))}
       </dl>
+      {keys !== null && (
+        <p className="section-text">
+          <IsolatedText text={keys} />
+        </p>
+      )}
       {returning !== null && <p className="section-text">{returning}</p>}
       {notEligible.map(({ code, count }) => (
         <p className="section-text" key={code}>
@@ -149,6 +156,7 @@ const newOperationOf = (search: BulkActionSearch, nowMs: number): NewOperation =
     q,
     first: _first,
     reason: _reason,
+    terms: _terms,
     ...others
   } = search;
   const filter = {
@@ -299,25 +307,6 @@ const Warnings = ({ action, preview, search }: WarningsProps) => (
   </>
 );
 
-/** A deletion by a filter leaves out the tasks that have died since the export of that filter. */
-const useExportedSearch = () => {
-  const given = bulkActionSearch.parse(useSearch({ strict: false }));
-  const to = useExportEnd(given);
-  const deletes = (given.action === 'delete' || given.action === 'drop') && given.ids === undefined;
-  if (to === undefined || !deletes || Date.parse(given.to ?? '') <= Date.parse(to))
-    return { given, search: given };
-  return { given, search: { ...given, to } };
-};
-
-const ExportNotice = ({ search }: { readonly search: BulkActionSearch }) => (
-  <HoldNotice
-    label="Export"
-    actions={<ActionButton label="Include them" onClick={() => forgetExports(search)} />}
-  >
-    <p>You have exported these tasks. Tasks that have died since are not in the file, and are left out.</p>
-  </HoldNotice>
-);
-
 const Parent = ({ action, filter }: NewOperation) => {
   if (filter.holdsThread === true)
     return (
@@ -330,18 +319,21 @@ const Parent = ({ action, filter }: NewOperation) => {
 
 /** A bulk action before it starts: its tasks, its warnings, its button and its errors, on one screen. */
 export const BulkActionPage = () => {
-  const { given, search } = useExportedSearch();
+  const search = bulkActionSearch.parse(useSearch({ strict: false }));
+  const exact = useExactDeadTerms(search);
   const [openedAtMs] = useState(serverNowMs);
   const first = useFirstTasks(search.first);
   const selected = newOperationOf(search, openedAtMs);
   const { action } = selected;
   const isRestart = action === 'restart';
-  const operation = isRestart ? { ...selected, first: first.count } : selected;
+  const download = useDownload(selected);
+  const operation = isRestart ? { ...selected, first: first.count } : download.operation;
   const query = usePreview(previewedAs(operation));
   const preview = query.data?.pages[0];
   const isLoading = query.isFetching && !query.isFetchingNextPage;
+  const isOutdated = isLoading || query.isPlaceholderData || !first.isApplied || !exact.isSettled;
+  const onPreview = () => void query.refetch();
   const threads = isRestart ? (query.data?.pages.flatMap((page) => page.threads.items) ?? []) : [];
-  const lookedBackTo = query.data?.pages.flatMap((page) => page.lookedBackTo ?? []).at(-1);
   return (
     <Page
       title={actionTitle(search.action ?? action)}
@@ -355,7 +347,7 @@ export const BulkActionPage = () => {
           search={search}
           isErrorListed={isOnDeadTasks(action) && preview?.groups?.length !== 0}
         />
-        {search !== given && <ExportNotice search={given} />}
+        <WidenOffer {...exact} />
         <EverythingWarning operation={operation} />
         {/* A selection that is too large for a preview may still be restarted in part. */}
         {isRestart && preview === undefined && (query.error !== null || first.isChanged) && first.field}
@@ -363,14 +355,16 @@ export const BulkActionPage = () => {
         {preview !== undefined && (
           <>
             <PreviewSummary preview={{ ...preview, action }} />
-            <Warnings action={action} preview={preview} search={given} />
+            <Warnings action={action} preview={preview} search={search} />
+            {action === 'delete' && <DownloadAction {...{ download, preview, isOutdated, onPreview }} />}
           </>
         )}
-        {threads.length > 0 && (
-          <Overtaken threads={threads} hasMore={query.hasNextPage} lookedBackTo={lookedBackTo} />
-        )}
+        {threads.length > 0 && <Overtaken threads={threads} pages={query} />}
       </section>
-      {query.error !== null && <ErrorNotice error={query.error} onRetry={() => void query.refetch()} />}
+      {query.error !== null && <ErrorNotice error={query.error} onRetry={onPreview} />}
+      {query.error === null && exact.error !== null && (
+        <ErrorNotice error={exact.error} onRetry={exact.retry} />
+      )}
       {preview !== undefined && (
         <>
           <BulkActionForm
@@ -379,21 +373,15 @@ export const BulkActionPage = () => {
             preview={preview}
             first={first}
             reason={search.reason ?? ''}
-            isOutdated={isLoading || query.isPlaceholderData || !first.isApplied}
-            onPreview={() => void query.refetch()}
+            isOutdated={isOutdated}
+            isDownloading={download.isRunning}
+            onPreview={onPreview}
           />
           {isOnDeadTasks(action) && <Errors {...preview} />}
           <Examples sample={preview.sample} />
         </>
       )}
-      {threads.length > 0 && (
-        <AffectedThreads
-          threads={threads}
-          hasMore={query.hasNextPage}
-          isLoadingMore={query.isFetchingNextPage}
-          onLoadMore={() => void query.fetchNextPage()}
-        />
-      )}
+      {threads.length > 0 && <AffectedThreads threads={threads} pages={query} />}
     </Page>
   );
 };

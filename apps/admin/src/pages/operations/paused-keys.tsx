@@ -23,7 +23,7 @@ const PausedKeysOfQueue = ({ queue, keys }: { readonly queue: string; readonly k
   </p>
 );
 
-/** The paused keys of the queues in which a restart would put tasks. A preview does not know the keys of its tasks. */
+/** The paused keys of the queues in which a restart would put tasks. A preview names only its largest keys. */
 export const PausedKeysWarning = ({ queues }: Pick<OperationPreview, 'queues'>) => {
   const { items = [], isWhole = true } = useAllOverrides().data ?? {};
   const names = new Set(queues.map(({ queue }) => queue));

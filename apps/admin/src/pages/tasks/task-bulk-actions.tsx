@@ -77,13 +77,14 @@ const selectionOf = (action: OperationAction, text: string): BulkActionSearch =>
 
 interface TaskBulkActionsProps {
   readonly text: string;
+  readonly terms: string | undefined;
   /** Why the text is not the whole filter that the operator sees; null if it is. */
   readonly issue: string | null;
   readonly list: LiveList<FoundTask>;
 }
 
 /** The bulk actions on the tasks that the text of a filter matches. */
-export const TaskBulkActions = ({ text, issue, list }: TaskBulkActionsProps) => {
+export const TaskBulkActions = ({ text, terms, issue, list }: TaskBulkActionsProps) => {
   const filter = compileFilter(text);
   const invalid = issue ?? (filter.issues.length > 0 ? 'Correct the filter first.' : null);
   const useful = actionsOn(filter.values).filter((action) => mayFindSome(action, list));
@@ -104,7 +105,10 @@ export const TaskBulkActions = ({ text, issue, list }: TaskBulkActionsProps) => 
       <BulkMenu
         actions={offered}
         disabledReason={invalid ?? refusal}
-        filter={(action) => selectionOf(action, text)}
+        filter={(action) => ({
+          ...selectionOf(action, text),
+          terms: isOnDeadTasks(action) ? terms : undefined,
+        })}
       />
     </>
   );

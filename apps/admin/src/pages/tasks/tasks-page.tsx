@@ -14,6 +14,7 @@ import { keyOfTask, useColumnsWithKey } from '../../features/addresses/limit-key
 import type { TasksSearch } from '../../features/addresses/search.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { FilterIssues } from '../../features/reads/query-result.js';
+import { useExactTaskTerms, WidenOffer } from '../../features/search/exact-terms.js';
 import { useFilterFields } from '../../features/search/filter-fields.js';
 import { PayloadSearchOffer } from '../../features/search/payload-search.js';
 import { FilterBar, ViewsMenu } from '../../features/search/task-filter.js';
@@ -117,7 +118,8 @@ const TaskList = ({ list, search: { q, open }, onOpen }: TaskListProps) => {
 
 /** Tasks, newest first. */
 export const TasksPage = () => {
-  const { q, open, tab } = route.useSearch();
+  const { q, terms, open, tab } = route.useSearch();
+  const exact = useExactTaskTerms({ q, terms });
   const navigate = route.useNavigate();
   const list = useTasks(q ?? '');
   const { issues } = compileFilter(q ?? '');
@@ -131,7 +133,7 @@ export const TasksPage = () => {
       title="Tasks"
       aside={
         <PageActions>
-          <TaskBulkActions text={q ?? ''} issue={times.issue} list={list} />
+          <TaskBulkActions text={q ?? ''} terms={terms} issue={times.issue} list={list} />
         </PageActions>
       }
       isFullHeight
@@ -158,6 +160,7 @@ export const TasksPage = () => {
         />
         <ViewsMenu filter={q} onSelect={(filter) => show({ q: filter }, false)} />
       </div>
+      <WidenOffer {...exact} />
       <EnqueueTimes q={q ?? ''} times={times} onChange={(value) => show({ q: value }, true)} />
       <TaskList list={list} search={{ q, open }} onOpen={(id) => show({ open: id }, open !== undefined)} />
     </Page>

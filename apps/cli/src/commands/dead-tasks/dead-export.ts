@@ -46,6 +46,6 @@ export const exportDeadTasks = async (
   else if (!output.isLost) output.note(`${exported}.`);
   if (filter.ids === undefined && counter.count > 0 && !output.isLost)
     output.note(
-      `To delete only these tasks, give spool dead delete the same filter, with --to ${String(to)}`,
+      `To keep later deaths out of a deletion, give spool dead delete the same filter, with --to ${String(to)}`,
     );
 };
