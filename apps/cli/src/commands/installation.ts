@@ -11,7 +11,6 @@ const workerColumns: readonly Column<Worker>[] = [
   { title: 'QUEUES', value: ({ queues }) => queues.join(', ') },
   { title: 'COMPLETED', value: ({ completed }) => completed ?? null, align: 'right' },
   { title: 'FAILED', value: ({ failed }) => failed ?? null, align: 'right' },
-  { title: 'PRESENT IN', value: ({ presentIn }) => presentIn?.join(', ') || null },
 ];
 
 /** `spool workers` */
