@@ -59,7 +59,9 @@ describe('A bulk action', () => {
     const other = await takeTasks((await makeDead(calls, queue, repeat(31))).slice(3));
     const page = await stage.open(`/dlq/plan?action=delete&queue=${queue}`);
     await expectShown(
-      page.getByRole('link', { name: `operation ${other.id}, a restart by ${other.createdBy}` }),
+      page.getByRole('link', {
+        name: `operation ${other.id}, a restart by ${other.createdBy.replace(':', ' ')}`,
+      }),
     );
     await page.getByLabel('Reason').fill('obsolete');
     await operations.command(other.id, 'cancel');

@@ -112,13 +112,13 @@ describe('The list of limit keys', () => {
     await makeDead(calls, queue, repeat(2, { limitKey: 'shop-1' }));
     await calls.enqueueBatch(queue, [...repeat(3, { limitKey: 'shop-10' }), { limitKey: 'bank' }]);
     const page = await stage.open(addressOf({ queue }));
-    await expectKeys(page, ['shop-10', 'shop-1', 'bank']);
+    await expectKeys(page, ['shop-1', 'shop-10', 'bank']);
     await page.getByLabel('Begins with').fill('shop-1');
-    await expectKeys(page, ['shop-10', 'shop-1']);
-    await page.getByLabel('Sort by').selectOption('Most dead');
-    await expectParameter(page, 'sort', 'dead');
-    await page.reload();
     await expectKeys(page, ['shop-1', 'shop-10']);
+    await page.getByLabel('Sort by').selectOption('Most ready');
+    await expectParameter(page, 'sort', 'ready');
+    await page.reload();
+    await expectKeys(page, ['shop-10', 'shop-1']);
     await page.getByLabel('Complete key').fill(' shop-1 ');
     await expectKeys(page, ['shop-1']);
     await expectValue(page.getByLabel('Begins with'), '');
@@ -207,7 +207,7 @@ describe('A row', () => {
     await page.getByRole('button', { name: 'Pause key acme' }).press('Enter');
     await page.getByLabel('Reason').fill('Their server is down');
     await page.keyboard.press('Enter');
-    await expectText(page, 'Their server is down · by operator:admin');
+    await expectText(page, 'Their server is down · by admin');
     await expectShown(page.getByRole('button', { name: 'Resume key acme' }).and(page.locator(':focus')));
     await page.keyboard.press('Enter');
     await expectShown(page.getByRole('button', { name: 'Pause key acme' }).and(page.locator(':focus')));
@@ -227,7 +227,7 @@ describe('A row', () => {
     await chooseAction(page, 'Details', 'Actions for key acme');
 
     const details = page.getByRole('dialog');
-    await expectShown(details.getByText(/support knows of it · by API key .* · ends in/));
+    await expectShown(details.getByText(/support knows of it · by key .* · ends in/));
     await expectShown(details.getByText(/Limited to 1 in progress · A small server · by .* · no end/));
     await expectNoBarrier(page);
     await details.getByRole('link', { name: '3 backoff' }).click();

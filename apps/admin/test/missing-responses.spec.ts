@@ -31,7 +31,7 @@ const falseWords = [
   'no task with this thread id',
   'not been dequeued',
   'enqueued0',
-  'Not in this list',
+  'No such entry',
   'The log is empty',
   'not among the most frequent',
   'No later task',

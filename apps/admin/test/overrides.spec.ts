@@ -40,7 +40,7 @@ it('An operator pauses a customer in its queues from the palette, and every page
   expect([await calls().dequeue(first), await calls().dequeue(second)]).toEqual([[], []]);
   await expectText(page, `paused key ${limitKey} in ${first}`);
 
-  const cause = `${limitKey} is paused (<b>flood</b>) in ${first} by operator:admin`;
+  const cause = `${limitKey} is paused (<b>flood</b>) in ${first} by admin`;
   await chooseAction(page, 'What runs next');
   await expectText(page, `waits because key ${cause}`);
   await stage.open(`/tasks/${id}`);

@@ -125,7 +125,7 @@ describe('the overview', () => {
         'admin paused team-a. “A move”',
         `admin restarted dead task ${dead}${place}.`,
         expect.stringMatching(/^admin changed queue team-a\. maxAttempts: \d+ → 9$/),
-        expect.stringMatching(/^The API key .* created queue team-a\.$/),
+        expect.stringMatching(/^key .* created queue team-a\.$/),
       ]);
     };
 

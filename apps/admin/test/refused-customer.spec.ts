@@ -26,9 +26,9 @@ it('The console says which customer waits, for how long and why', async () => {
   const page = await stage.open('/');
   await expectText(
     page,
-    'Tasks of key globex have waited for up to 3 hours (HTTP 429). The key is paused in orders by API key “',
+    'Tasks of key globex have waited for up to 3 hours (HTTP 429). The key is paused in orders by key ',
   );
-  await expectText(page, 'Key globex is paused (HTTP 429) in orders by API key “');
+  await expectText(page, 'Key globex is paused (HTTP 429) in orders by key ');
 
   await stage.open('/threads/line?threadId=order-4711');
   await expectText(page, 'The pause ends at');
@@ -37,7 +37,7 @@ it('The console says which customer waits, for how long and why', async () => {
   await expectGone(page.getByText('ready', { exact: true }));
 
   await stage.open(`/tasks/${id}`, await signInNew(stage.spool, { role: 'viewer' }));
-  await expectText(page, 'key globex is paused (HTTP 429) in orders by key:');
+  await expectText(page, 'key globex is paused (HTTP 429) in orders by key first key');
   await expectText(page, 'The pause ends in');
   await expectShown(page.getByTitle('Ready, but its limit key is paused.'));
 });

@@ -118,7 +118,7 @@ describe('The hold of a colleague', () => {
       const page = await stage.open(path + threadId);
       const dialog = page.getByRole('dialog');
       await button(page, 'Release').click();
-      await expectShown(dialog.getByText(/^Held by key:.*Under review/));
+      await expectShown(dialog.getByText(/^Held by key .*Under review/));
       await stage.client.threads.hold(threadId, fraud);
       await expectShown(page.locator('main').getByText(fraud.reason).first());
 

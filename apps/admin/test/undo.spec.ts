@@ -52,7 +52,7 @@ describe.each([
     const { name, page } = await pauseInConsole();
     await pause(name);
     await button(page, 'Undo').click();
-    await expectShown(toast(page, 'has been paused again since'));
+    await expectShown(toast(page, 'has got a new pause meanwhile'));
     expect(await read(name)).toMatchObject({ paused: true });
   });
 
@@ -64,7 +64,7 @@ describe.each([
     await expectShown(toast(page, `Resumed ${name}`));
     const { updatedAt } = await pause(name);
     await button(page, 'Undo').click();
-    await expectShown(toast(page, 'has been paused again since'));
+    await expectShown(toast(page, 'has got a new pause meanwhile'));
     expect(await read(name)).toMatchObject({ paused: true, updatedAt });
   });
 });

@@ -22,7 +22,7 @@ describe('The command line: limit keys', () => {
       /^KEY +QUEUE +READY +WAITING +SCHEDULED +BACKOFF +RUNNING +FAILING +DEAD +OLDEST READY/,
     );
     expect(first).toMatch(/^acme +\S+ +2 +0 +0 +0 +1 of 2 +0 +0 +\d{4}-/);
-    expect(second).toMatch(/^globex .* 1 +paused by key:\S+ \(An outage\)$/);
+    expect(second).toMatch(/^globex .* 1 +paused by key .+ \(An outage\)$/);
     for (const given of [
       ['--sort', 'dead', '--limit', '1'],
       ['--prefix', 'glo'],

@@ -33,7 +33,7 @@ describe('The command line: overrides', () => {
       queue,
       [1, 2].map((payload) => ({ payload, limitKey: 'acme', threadId: queue })),
     );
-    const paused = String.raw`paused by key:\w+ \(down\)`;
+    const paused = String.raw`paused by key .+ \(down\)`;
     expect((await overrides('pause', queue, 'acme', '--reason', 'down')).stdout).toMatch(new RegExp(paused));
     expect(await tasks.dequeue(queue)).toEqual([]);
     for (const { id } of [head, second]) {
@@ -89,7 +89,7 @@ describe('The command line: overrides', () => {
     );
     await overrides('limit', queue, 'acme', '--max-in-progress', '1', '--for', '1h', '--reason', 'flood');
     expect(await tasks.dequeue(queue, { max: 2 })).toHaveLength(1);
-    const terms = String.raw`set by key:\w+ until [\d :-]+ \(flood\)`;
+    const terms = String.raw`set by key .+ until [\d :-]+ \(flood\)`;
     expect(await printed('tasks', 'explain', second.id)).toMatch(new RegExp(`its own limit, ${terms}`));
     expect(await printed('next', queue)).toMatch(new RegExp(`in_progress_limit of key acme, ${terms}`));
     await overrides('remove-limits', queue, 'acme');

@@ -19,7 +19,7 @@ describe('The command line: held threads', () => {
     await tasks.putQueue('ledger', { onDeath: 'hold' });
     const ids = idsOf(await tasks.enqueueBatch('ledger', repeat(2, { threadId: 'ledger-7' })));
     await tasks.fail(await tasks.dequeue('ledger'), { retryable: false });
-    expect(await printed('threads held')).toMatch(/ledger-7 .* system .* task \d+ died/);
+    expect(await printed('threads held')).toMatch(/ledger-7 .* Spool .* task \d+ died/);
     expect(await printed('forecast retry --thread ledger-7')).toContain(ids.join(', '));
     expect(await printed('threads resolve ledger-7 retry')).toMatch(/goes on with task \d+/);
     expect(await printed('threads hold ledger-7 --reason audit --until +1h')).toBe(

@@ -123,8 +123,11 @@ export class Queues {
   }
 
   /** Resumes a queue. */
-  resume(queue: string, options?: CallOptions) {
-    return this.transport.call(routes.resumeQueue, { params: { queue }, body: {} }, options);
+  resume(
+    queue: string,
+    { seen, ...options }: CallOptions & NonNullable<BodyOf<typeof routes.resumeQueue>> = {},
+  ) {
+    return this.transport.call(routes.resumeQueue, { params: { queue }, body: { seen } }, options);
   }
 
   /**

@@ -65,8 +65,11 @@ export class Schedules {
   }
 
   /** Resumes a schedule, starting with its next scheduled run. */
-  resume(name: string, options?: CallOptions) {
-    return this.transport.call(routes.resumeSchedule, { params: { name }, body: {} }, options);
+  resume(
+    name: string,
+    { seen, ...options }: CallOptions & NonNullable<BodyOf<typeof routes.resumeSchedule>> = {},
+  ) {
+    return this.transport.call(routes.resumeSchedule, { params: { name }, body: { seen } }, options);
   }
 
   /** Enqueues the schedule's task now. */

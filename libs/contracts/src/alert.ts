@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { queuePattern, queuePatterns } from './api-key.js';
+import { callerName } from './caller-text.js';
 import { limits } from './limits.js';
 import { healthProblemKind, healthProblemSeverity } from './monitoring.js';
 import { hiddenValue, outboundUrl, pushSecret } from './push.js';
@@ -132,6 +133,7 @@ export const alertSilence = z.object({
   until: timestampOut,
   reason: z.string().nullable(),
   createdBy: z.string(),
+  createdByName: callerName,
 });
 export type AlertSilence = z.infer<typeof alertSilence>;
 

@@ -98,13 +98,15 @@ export const auditedTaskOf = ({ target, after }: AuditEntry): string | null => {
 
 /** The filter of the audit log. */
 export const auditQuery = z.strictObject({
+  id: decimalId('An audit entry id').optional().describe('Only the entry with this id.'),
   actor: z
     .string()
     .min(1)
-    .max(120)
+    .max(140)
     .optional()
     .meta({
-      description: '`operator:NAME`, `key:ID`, `key:NAME` or `system`. The name or id alone works too.',
+      description:
+        '`operator:NAME`, `key:ID`, `key:NAME` or `system`. The name or id alone works too, and so does `key NAME (ID)`.',
       examples: ['operator:admin'],
     }),
   action: auditAction.optional(),

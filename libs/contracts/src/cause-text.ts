@@ -1,4 +1,5 @@
 /** Words what keeps a task waiting, as parts of sentences. */
+import { describeCaller } from './caller-text.js';
 import { describeTasksAhead, type Cause, type NextStep } from './explanation.js';
 import type { OverrideTerms } from './override.js';
 import { formatRelativeTime } from './time-text.js';
@@ -8,15 +9,16 @@ export const timeLabel = (at: string | undefined, nowMs: number): string =>
   at === undefined ? '' : ` ${formatRelativeTime(at, nowMs)}`;
 
 /** Who has limited a key, and why. */
-export const describeAuthor = ({ setBy, reason }: OverrideTerms): string =>
-  `by ${setBy}${reason === null ? '' : ` (${reason})`}`;
+export const describeAuthor = ({ setBy, setByName, reason }: OverrideTerms): string =>
+  `by ${describeCaller(setBy, setByName)}${reason === null ? '' : ` (${reason})`}`;
 
 /** The pause of a key, as the part of a sentence that follows "key". The reason is early, because rows cut it short. */
 export const describeKeyPause = (
   limitKey: string | undefined,
   queue: string,
-  { reason, setBy }: OverrideTerms,
-): string => `${limitKey ?? ''} is paused${reason === null ? '' : ` (${reason})`} in ${queue} by ${setBy}`;
+  { reason, setBy, setByName }: OverrideTerms,
+): string =>
+  `${limitKey ?? ''} is paused${reason === null ? '' : ` (${reason})`} in ${queue} by ${describeCaller(setBy, setByName)}`;
 
 /** Describes the limit that holds a task back, and who has its slots. */
 export const describeLimit = (

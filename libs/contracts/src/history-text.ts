@@ -1,4 +1,5 @@
 /** Words and exports the history of a thread, alike in the console and the command line. */
+import { describeActor } from './caller-text.js';
 import { counted, formatCount } from './counts.js';
 import type { HistoryEntry } from './history-entries.js';
 import { markedCsvLine } from './spreadsheet.js';
@@ -13,11 +14,7 @@ const holdPhrases: Partial<Readonly<Record<ThreadEventKind, string>>> = {
 export const describeEventKind = (kind: ThreadEventKind): string => holdPhrases[kind] ?? kind;
 
 /** Who has caused an event: `ann`, `key billing` or `Spool`. Null if that is unknown. */
-export const describeEventActor = ({ by }: Pick<ThreadEvent, 'by'>): string | null => {
-  if (by === null) return null;
-  if (by.type === 'system') return 'Spool';
-  return by.type === 'api-key' ? `key ${by.name}` : by.name;
-};
+export const describeEventActor = ({ by }: Pick<ThreadEvent, 'by'>): string | null => by && describeActor(by);
 
 /** Such as "24 completed, 3 did not". */
 export const describeHistory = ({ completed, notCompleted, restarted, isAtLeast }: HistorySummary): string =>

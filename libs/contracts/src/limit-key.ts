@@ -35,7 +35,7 @@ export const limitKeySummary = z.object({
 export type LimitKeySummary = z.infer<typeof limitKeySummary>;
 
 /** What the list of limit keys can be sorted by. */
-export const limitKeySort = z.enum([...limitKeyCounts.keyof().options, 'wait']);
+export const limitKeySort = z.enum([...limitKeyCounts.keyof().options, 'wait', 'trouble']);
 export type LimitKeySort = z.infer<typeof limitKeySort>;
 
 export const limitKeyQuery = z.strictObject({
@@ -48,7 +48,7 @@ export const limitKeyQuery = z.strictObject({
   sort: limitKeySort
     .optional()
     .describe(
-      'The largest count or the longest wait comes first. By default, that is the sum of `ready`, `waiting`, `backoff`, `paused` and `dead`.',
+      'The largest count or the longest wait comes first. By default, that is the sum of `ready`, `waiting`, `backoff`, `paused` and `dead`. With `trouble`, it is the sum of `failing` and `dead`, and then the default.',
     ),
   ...paging,
 });

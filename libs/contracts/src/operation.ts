@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { callerName } from './caller-text.js';
 import { deadTaskFilter } from './dead-task.js';
 import { describedEnum, paragraphs } from './descriptions.js';
 import { headline, rootCause, sharedText } from './listed-error.js';
@@ -336,6 +337,7 @@ export const operation = z.object({
   reason: z.string().nullable(),
   createdAt: timestampOut,
   createdBy: z.string(),
+  createdByName: callerName,
   finishedAt: timestampOut.nullable(),
   verifiedAt: timestampOut
     .nullable()

@@ -1,16 +1,19 @@
 import { z } from 'zod';
+import { callerName } from './caller-text.js';
 import { paragraphs } from './descriptions.js';
 import { limits } from './limits.js';
 import { pageOf, paging } from './paging.js';
 import { queueLimits, queueParams } from './queue.js';
 import { noMembers, route } from './route.js';
 import { limitKey, queueName, wholeNumber } from './scalars.js';
+import { seenKeyLimits, seenKeyPause } from './seen-state.js';
 import { timestampIn, timestampOut } from './time.js';
 
 /** Who paused or limited a key, why, and for how long. */
 export const overrideTerms = z.object({
   reason: z.string().nullable(),
   setBy: z.string().describe('Who set it, such as `operator:ann` or `key:3`.'),
+  setByName: callerName,
   since: timestampOut,
   until: timestampOut
     .nullable()
@@ -36,12 +39,18 @@ export const keyOverride = z.object({
 });
 export type KeyOverride = z.infer<typeof keyOverride>;
 
-/** A request to resume a key, or to remove its own limits. */
+/** What every request to change a key has. */
 export const limitKeyRequest = z.strictObject({
   limitKey: limitKey.meta({ description: 'The `limitKey` of the tasks, such as a customer id.' }),
   reason: z.string().max(limits.reasonCharacters).optional().describe('Why you make the change.'),
 });
 export type LimitKeyRequest = z.output<typeof limitKeyRequest>;
+
+export const keyResumeRequest = limitKeyRequest.extend({ seen: seenKeyPause });
+export type KeyResumeRequest = z.output<typeof keyResumeRequest>;
+
+export const keyLimitsRemoval = limitKeyRequest.extend({ seen: seenKeyLimits });
+export type KeyLimitsRemoval = z.output<typeof keyLimitsRemoval>;
 
 const ending = {
   until: timestampIn.nullable().optional().describe('When it ends by itself. By default, it has no end.'),
@@ -63,13 +72,14 @@ export const keyPauseRequest = z
       .boolean()
       .optional()
       .describe('With true, this pause also replaces a present pause that would end later.'),
+    seen: seenKeyPause,
   })
   .refine(hasOneEnd, twoEnds);
 export type KeyPauseRequest = z.output<typeof keyPauseRequest>;
 
 /** A request to give a key its own limits. */
 export const keyLimitsRequest = z
-  .strictObject({ ...limitKeyRequest.shape, maxInProgress, rate, ...ending })
+  .strictObject({ ...limitKeyRequest.shape, maxInProgress, rate, ...ending, seen: seenKeyLimits })
   .refine(hasOneEnd, twoEnds)
   .refine((given) => given.maxInProgress !== undefined || given.rate !== undefined, {
     path: ['maxInProgress'],
@@ -105,7 +115,7 @@ export const overrideRoutes = {
     permission: ['operate'],
     action: 'limit-key.resume',
     summary: 'Resume a limit key, which keeps its own limits',
-    body: limitKeyRequest,
+    body: keyResumeRequest,
   }),
   setKeyLimits: route('POST', '/v1/queues/:queue/overrides/set-limits', {
     ...ofKey,
@@ -123,7 +133,7 @@ export const overrideRoutes = {
     permission: ['operate', 'admin'],
     action: 'limit-key.remove-limits',
     summary: 'Remove the own limits of a limit key, which keeps its pause',
-    body: limitKeyRequest,
+    body: keyLimitsRemoval,
   }),
   listOverrides: route('GET', '/v1/overrides', {
     permission: ['read'],

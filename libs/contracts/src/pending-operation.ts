@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { describeCaller } from './caller-text.js';
 
 /** Other operations leave out the dead tasks that such an operation has not processed yet. */
 export const pendingOperations = z
@@ -20,4 +21,4 @@ export type PendingOperation = NonNullable<z.infer<typeof pendingOperations>>[nu
 export const describePending = ({ id, action, createdBy, hidden }: PendingOperation): string =>
   hidden === true
     ? 'an operation that you may not see'
-    : `operation ${id}, a ${action === 'delete' ? 'deletion' : action} by ${createdBy}`;
+    : `operation ${id}, a ${action === 'delete' ? 'deletion' : action} by ${describeCaller(createdBy)}`;

@@ -6,6 +6,7 @@ import { queuePush, queuePushRequest } from './push.js';
 import { listQuery, noMembers, route } from './route.js';
 import { orDefault, orUnset, queueName, wholeNumber } from './scalars.js';
 import { patchShapeOf } from './schema-members.js';
+import { seenBreaker, seenPause } from './seen-state.js';
 import { keepaliveTimeoutMs, timestampOut, ttlMs } from './time.js';
 
 /** The delays between the attempts of a task. Every part has a default. */
@@ -389,10 +390,16 @@ export const queueTotals = z.object({
 });
 export type QueueTotals = z.output<typeof queueTotals>;
 
+const givenReason = z.string().max(limits.reasonCharacters).optional();
+
 /** A request to pause a queue, or to open or close its breaker. */
-export const pauseRequest = z
-  .strictObject({ reason: z.string().max(limits.reasonCharacters).optional() })
-  .default({});
+export const pauseRequest = z.strictObject({ reason: givenReason, seen: seenPause }).default({});
+
+/** A request to resume a queue or a schedule. */
+export const resumeRequest = z.strictObject({ seen: seenPause }).default({});
+
+/** A request to open or close a breaker. */
+export const breakerRequest = z.strictObject({ reason: givenReason, seen: seenBreaker }).default({});
 
 /** The path parameters of a queue's routes. */
 export const queueParams = z.object({ queue: queueName });
@@ -485,7 +492,7 @@ export const queueRoutes = {
     summary: 'Resume a queue',
     params: queueParams,
     query: noMembers,
-    body: noMembers.default({}),
+    body: resumeRequest,
     responses: { 200: queue },
   }),
   openBreaker: route('POST', '/v1/queues/:queue/breaker/open', {
@@ -494,7 +501,7 @@ export const queueRoutes = {
     summary: 'Open the circuit breaker of a queue',
     params: queueParams,
     query: noMembers,
-    body: pauseRequest,
+    body: breakerRequest,
     responses: { 200: queue },
   }),
   closeBreaker: route('POST', '/v1/queues/:queue/breaker/close', {
@@ -503,7 +510,7 @@ export const queueRoutes = {
     summary: 'Close the circuit breaker of a queue',
     params: queueParams,
     query: noMembers,
-    body: pauseRequest,
+    body: breakerRequest,
     responses: { 200: queue },
   }),
   deleteQueue: route('DELETE', '/v1/queues/:queue', {

@@ -2,11 +2,12 @@ import { z } from 'zod';
 import { jsonText } from './json.js';
 import { limits } from './limits.js';
 import { pageOf, paging } from './paging.js';
-import { backoff } from './queue.js';
+import { backoff, resumeRequest } from './queue.js';
 import { noMembers, route } from './route.js';
 import { orUnset, queueName, taskId, taskType, threadId, wholeNumber } from './scalars.js';
 import { patchShapeOf } from './schema-members.js';
 import { givenAttributes } from './new-task.js';
+import { seenPause } from './seen-state.js';
 import { taskState } from './task.js';
 import { timestampIn, timestampOut } from './time.js';
 
@@ -263,7 +264,7 @@ export const scheduleQuery = z.strictObject({ queue: queueName.optional(), ...pa
 export type ScheduleQuery = z.output<typeof scheduleQuery>;
 
 /** A request to pause a schedule. */
-export const schedulePause = z.strictObject({ note: pauseNote.optional() }).default({});
+export const schedulePause = z.strictObject({ note: pauseNote.optional(), seen: seenPause }).default({});
 
 /** A request for the past times from `from` (included) to `to` (not included). */
 export const backfillRequest = z
@@ -355,7 +356,7 @@ export const scheduleRoutes = {
     summary: 'Resume a schedule',
     params: scheduleParams,
     query: noMembers,
-    body: noMembers.default({}),
+    body: resumeRequest,
     responses: { 200: schedule },
   }),
   triggerSchedule: route('POST', '/v1/schedules/:name/trigger', {

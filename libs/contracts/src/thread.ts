@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { callerName } from './caller-text.js';
 import { errorGroupId } from './dead-task.js';
 import { paragraphs } from './descriptions.js';
 import { headline, rootCause } from './listed-error.js';
@@ -26,6 +27,7 @@ export const threadHold = z.object({
   heldBy: z
     .string()
     .describe('Who put the thread on hold: `operator:NAME`, `key:ID`, or `system` if a task died.'),
+  heldByName: callerName,
   deadTaskId: taskId.optional(),
   deadTaskGone,
   group: z.string().optional(),

@@ -1,4 +1,4 @@
-import { type AuditAction, limits, type Operator } from '@spool/contracts';
+import { type AuditAction, auditQuery, limits, type Operator } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { useCheckedChange } from './checked-change.js';
 import { client, idOf, useChange, useRead } from './client.js';
@@ -89,6 +89,17 @@ export const readAuditPage = (
 /** Audit entries, newest first. */
 export const useAudit = (filter: AuditFilter) =>
   useLiveList(['audit', filter], (page, options) => client.audit.list({ ...filter, ...page }, options), idOf);
+
+/** One audit entry, wherever it stands in the log; null if there is none. */
+export const useAuditEntry = (id: string) =>
+  useRead(
+    ['audit-entry', id],
+    async (options) =>
+      auditQuery.shape.id.safeParse(id).success
+        ? ((await client.audit.list({ id }, options)).items[0] ?? null)
+        : null,
+    { changes: [] },
+  );
 
 /** The service searches the audit log for these entries, so they are read seldom. */
 const activityIntervalMs = 10_000;

@@ -94,16 +94,24 @@ export const useErrorGroup = (group: string | undefined, queue: string | undefin
     meta: { changes: ['dead-tasks', 'operations'], queue },
   });
 
+const describeNote = (note: string | null): string =>
+  note === null ? 'The note is gone.' : `The note is now “${note}”.`;
+
 export const useResolveGroup = (shown: DeadTaskGroup) =>
   useCheckedChange({
     shown,
     read: () => client.deadTasks.getGroup(shown.group),
-    describe: ({ note }) => (note === null ? 'The note is gone.' : `The note is now “${note}”.`),
+    describe: ({ note }) => describeNote(note),
     save: (note: string | null) => client.deadTasks.updateGroup(shown.group, { status: 'resolved', note }),
   });
 
+/** Reopens an error, unless a colleague has given it a note that the page does not show. */
 export const useReopenGroup = (group: string) =>
-  useChange(() => client.deadTasks.updateGroup(group, { status: 'open' }));
+  useChange(async (shownNote: string | null) => {
+    const { note } = await client.deadTasks.getGroup(group);
+    if (note !== shownNote) throw new Error(`Someone else has changed this meanwhile. ${describeNote(note)}`);
+    return await client.deadTasks.updateGroup(group, { status: 'open' });
+  });
 
 /** Restarts a dead task with another payload, as its JSON text. */
 export const useRestartWithPayload = (id: string) =>

@@ -18,12 +18,15 @@ const useCounts = <Data>(
     meta: { changes: [], minIntervalMs: intervalMs },
   });
 
+/** One failing customer matters more than many healthy ones with a backlog. */
+const worstFirst = 'trouble';
+
 const trimmed = (text: string | undefined): string | undefined => text?.trim() || undefined;
 
 /** A page of the limit keys. The spaces at the ends of a typed key count only if a key has them. */
 export const useLimitKeys = (filter: Omit<LimitKeyQuery, 'limit'>) =>
   useCounts(filter, async (options) => {
-    const query = { ...filter, limit: pageSize };
+    const query = { ...filter, sort: filter.sort ?? worstFirst, limit: pageSize };
     const page = await client.limitKeys.list(query, options);
     const [limitKey, prefix] = [trimmed(filter.limitKey), trimmed(filter.prefix)];
     if (page.total > 0 || (limitKey === filter.limitKey && prefix === filter.prefix)) return page;
@@ -41,7 +44,7 @@ export interface FirstKeys extends LimitKeyPage {
 /** The worst keys of a queue, and then its first paused or limited keys, which may have no task at all. */
 export const useFirstKeys = (queue: string) =>
   useCounts(queue, async (options): Promise<FirstKeys> => {
-    const worst = await client.limitKeys.list({ queue, limit: firstKeys }, options);
+    const worst = await client.limitKeys.list({ queue, sort: worstFirst, limit: firstKeys }, options);
     if (worst.nextCursor === null) return { ...worst, overriddenTotal: null };
     const overridden = await client.limitKeys.list({ queue, overridden: true, limit: firstKeys }, options);
     const shown = new Set(worst.items.map(({ limitKey }) => limitKey));

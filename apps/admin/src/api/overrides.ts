@@ -1,5 +1,12 @@
 import type { BodyOf } from '@spool/client';
-import { type KeyOverride, limitKey as limitKeySchema, limits, type routes } from '@spool/contracts';
+import {
+  keyIdOf,
+  type KeyOverride,
+  limitKey as limitKeySchema,
+  limits,
+  type OverrideTerms,
+  type routes,
+} from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { serverNowMs } from '../ui/time/clock.js';
 import { client, errorOf, useChange, useRead } from './client.js';
@@ -41,12 +48,22 @@ export const useAllOverrides = (limitKey?: string) =>
     meta: { changes: ['queues'], minIntervalMs },
   });
 
+/** The pause of a key in one queue, as the page shows it. */
+export type ShownPause = Pick<KeyOverride, 'queue' | 'pause'>;
+
+/** Workers move the end of their pause all the time, which must not keep an operator from changing it. */
+const seenOf = (pause: OverrideTerms | null) =>
+  pause && { ...pause, until: keyIdOf(pause.setBy) === undefined ? pause.until : undefined };
+
 /** Changes a key in each of several queues, of which some may refuse. In turn, so that only one answer can be missing. */
-const changeInEach = async (queues: readonly string[], change: (queue: string) => Promise<KeyOverride>) => {
+const changeInEach = async (
+  shown: readonly ShownPause[],
+  change: (queue: string, seen: ReturnType<typeof seenOf>) => Promise<KeyOverride>,
+) => {
   const accepted: KeyOverride[] = [];
   const refused: { readonly queue: string; readonly error: Error }[] = [];
-  for (const queue of queues)
-    await change(queue).then(
+  for (const { queue, pause } of shown)
+    await change(queue, seenOf(pause)).then(
       (override) => accepted.push(override),
       (error: unknown) => refused.push({ queue, error: errorOf(error) }),
     );
@@ -55,7 +72,7 @@ const changeInEach = async (queues: readonly string[], change: (queue: string) =
 
 interface InQueues {
   readonly limitKey: string;
-  readonly queues: readonly string[];
+  readonly shown: readonly ShownPause[];
 }
 
 /** The console knows the time of the database only roughly. */
@@ -63,9 +80,9 @@ const clockToleranceMs = 10_000;
 
 /** Pauses a key in several queues. `kept` has the queues in which a longer pause stays, so that nothing has changed. */
 export const usePauseKey = () =>
-  useChange(async ({ queues, limitKey, ...terms }: BodyOf<typeof routes.pauseLimitKey> & InQueues) => {
-    const { accepted, refused } = await changeInEach(queues, (queue) =>
-      client.overrides.pause(queue, limitKey, terms),
+  useChange(async ({ shown, limitKey, ...terms }: BodyOf<typeof routes.pauseLimitKey> & InQueues) => {
+    const { accepted, refused } = await changeInEach(shown, (queue, seen) =>
+      client.overrides.pause(queue, limitKey, { ...terms, seen }),
     );
     const latestEndMs = serverNowMs() + (terms.forMs ?? Infinity) + clockToleranceMs;
     const isKept = ({ pause }: KeyOverride): boolean =>
@@ -76,8 +93,8 @@ export const usePauseKey = () =>
   });
 
 export const useResumeKey = () =>
-  useChange(({ queues, limitKey }: InQueues) =>
-    changeInEach(queues, (queue) => client.overrides.resume(queue, limitKey)),
+  useChange(({ shown, limitKey }: InQueues) =>
+    changeInEach(shown, (queue, seen) => client.overrides.resume(queue, limitKey, { seen })),
   );
 
 export const useSetKeyLimits = (queue: string) =>
@@ -85,5 +102,10 @@ export const useSetKeyLimits = (queue: string) =>
     client.overrides.setLimits(queue, limitKey, own),
   );
 
+/** Removes the limits that the page shows, and resolves to the limits of the queue that then apply to the key. */
 export const useRemoveKeyLimits = (queue: string, limitKey: string) =>
-  useChange(() => client.overrides.removeLimits(queue, limitKey));
+  useChange(async (seen: KeyOverride['limits']) => {
+    const { perKey } = (await client.queues.get(queue)).limits;
+    await client.overrides.removeLimits(queue, limitKey, { seen });
+    return perKey;
+  });

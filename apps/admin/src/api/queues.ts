@@ -1,9 +1,10 @@
 import {
+  type BreakerStatus,
   issuesOfRetentionChange,
   type Page,
-  type Retention,
   type Queue,
   type QueueConfiguration,
+  type Retention,
   withShortRetention,
 } from '@spool/contracts';
 import { client, useChange, useRead } from './client.js';
@@ -11,7 +12,7 @@ import { useLiveList } from './live/live-list.js';
 import type { LiveScope } from './live/live-updates.js';
 import { savedExcept } from './lost-answers.js';
 import type { QueueSort } from './queue-sort.js';
-import { changePause, type PauseChange, type PauseState } from './pauses.js';
+import type { PauseChange, PauseState } from './pauses.js';
 
 const nameOf = ({ name }: Queue): string => name;
 
@@ -110,8 +111,8 @@ export const useCreateQueue = () =>
 
 export const useDeleteQueue = (queue: string) => useChange(() => client.queues.delete(queue));
 
-const pauseOf = ({ paused, pauseReason, version, updatedAt }: Queue): PauseState => ({
-  isPaused: paused,
+export const pauseOfQueue = ({ paused, pauseReason, version, updatedAt }: Queue): PauseState => ({
+  paused,
   reason: pauseReason,
   version,
   updatedAt,
@@ -119,24 +120,20 @@ const pauseOf = ({ paused, pauseReason, version, updatedAt }: Queue): PauseState
 
 /** Pauses or resumes a queue. */
 export const useSetPaused = (queue: string) =>
-  useChange((change: PauseChange) =>
-    changePause(change, {
-      noun: 'queue',
-      name: queue,
-      read: () => client.queues.get(queue).then(pauseOf),
-      send: () =>
-        (change.isPaused
-          ? client.queues.pause(queue, { reason: change.reason })
-          : client.queues.resume(queue)
-        ).then(pauseOf),
-    }),
+  useChange(({ isPaused, reason, seen }: PauseChange) =>
+    (isPaused ? client.queues.pause(queue, { reason, seen }) : client.queues.resume(queue, { seen })).then(
+      pauseOfQueue,
+    ),
   );
 
-/** Opens or closes the breaker of a queue. */
+/** Opens a breaker that the page shows as closed, or closes one that it shows as open. */
 export const useSetBreaker = (queue: string) =>
-  useChange((isOpen: boolean) =>
-    isOpen ? client.queues.openBreaker(queue) : client.queues.closeBreaker(queue),
-  );
+  useChange(({ state, since, reason }: BreakerStatus) => {
+    const request = { seen: { state, since, reason } };
+    return state === 'closed'
+      ? client.queues.openBreaker(queue, request)
+      : client.queues.closeBreaker(queue, request);
+  });
 
 /** The next tasks of a queue, and those that it holds back. */
 export const useNextTasks = (queue: string) =>

@@ -12,7 +12,7 @@ import { useLiveList } from './live/live-list.js';
 import type { LiveScope } from './live/live-updates.js';
 import { savedExcept } from './lost-answers.js';
 import { payloadClient } from './payload-client.js';
-import { changePause, type PauseChange, type PauseState } from './pauses.js';
+import type { PauseChange, PauseState } from './pauses.js';
 
 const nameOf = ({ name }: Schedule): string => name;
 
@@ -96,8 +96,8 @@ export const useSaveSchedule = (stored: Schedule | undefined) =>
     return await client.schedules.patch(name, patch).catch(savedExcept('the catch-up window'));
   });
 
-const pauseOf = ({ paused, note, version, updatedAt }: Schedule): PauseState => ({
-  isPaused: paused,
+export const pauseOfSchedule = ({ paused, note, version, updatedAt }: Schedule): PauseState => ({
+  paused,
   reason: note,
   version,
   updatedAt,
@@ -105,17 +105,10 @@ const pauseOf = ({ paused, note, version, updatedAt }: Schedule): PauseState => 
 
 /** Pauses a schedule with a note, or resumes it. */
 export const useSetSchedulePaused = (name: string) =>
-  useChange((change: PauseChange) =>
-    changePause(change, {
-      noun: 'schedule',
-      name,
-      read: () => client.schedules.get(name).then(pauseOf),
-      send: () =>
-        (change.isPaused
-          ? client.schedules.pause(name, { note: change.reason })
-          : client.schedules.resume(name)
-        ).then(pauseOf),
-    }),
+  useChange(({ isPaused, reason: note, seen }: PauseChange) =>
+    (isPaused ? client.schedules.pause(name, { note, seen }) : client.schedules.resume(name, { seen })).then(
+      pauseOfSchedule,
+    ),
   );
 
 /** Enqueues the schedule's task now. */

@@ -1,6 +1,12 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Readable } from 'node:stream';
-import { createParamDecorator, HttpCode, RequestMapping, RequestMethod } from '@nestjs/common';
+import {
+  createParamDecorator,
+  HttpCode,
+  RequestMapping,
+  RequestMethod,
+  UseInterceptors,
+} from '@nestjs/common';
 import { RouteConfig } from '@nestjs/platform-fastify';
 import { changesSomething, type ChangingRoute, issueMessage, isTooLarge, type Route } from '@spool/contracts';
 import type { FastifyReply, FastifyRequest } from 'fastify';
@@ -9,6 +15,7 @@ import type { LongReads, Reads } from '../database/long-reads.js';
 import { type AuditContext, auditContextOf, type Caller } from '../shared/caller.js';
 import { payloadTooLarge, type RequestIssue, SpoolError, validationFailed } from '../shared/spool-error.js';
 import { openResponseOf } from './admission.js';
+import { CallerNames, callerPathsOf } from './caller-names.js';
 import { readIdempotency } from './idempotency.js';
 import { readingCallOf } from './reading-call.js';
 
@@ -205,5 +212,6 @@ export const Serves =
     RequestMapping({ path: route.path, method: RequestMethod[route.method] })(target, name, descriptor);
     HttpCode(statusOf(route))(target, name, descriptor);
     RouteConfig({ spoolRoute: route })(target, name, descriptor);
+    if (callerPathsOf(route).length > 0) UseInterceptors(CallerNames)(target, name, descriptor);
     CallOf(route)(target, name, 0);
   };

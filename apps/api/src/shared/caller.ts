@@ -65,7 +65,7 @@ export const mayCompareSecrets = (caller: Caller): boolean =>
  * Whether the caller may see who made a change. Operators always may. An API key may only if it can also read the audit
  * log, because a username is half of the credentials for a sign-in.
  */
-const seesNames = (caller: Caller): boolean =>
+export const seesNames = (caller: Caller): boolean =>
   caller.actor.type === 'operator' || (caller.permissions.has('admin') && coversEveryQueue(caller));
 
 /** The name of whoever made a change, or a placeholder if the caller may not see the name. */

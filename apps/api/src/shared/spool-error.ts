@@ -68,3 +68,8 @@ export const threadNotFound = (threadId: string): SpoolError =>
 /** The database cannot be reached or is too busy; the caller may try again. */
 export const unavailable = (detail: string, cause?: unknown): SpoolError =>
   new SpoolError('unavailable', detail, { retryAfterSeconds: 1, cause });
+
+/** Throws `conflict` if a request has named the state that its caller saw, and that state has changed. */
+export const refuseUnseen = (change: string | null): void => {
+  if (change !== null) throw new SpoolError('conflict', change);
+};

@@ -1,10 +1,11 @@
 import {
-  auditedTaskOf,
   type ApiKey,
   auditAction,
   type AuditAction,
+  auditedTaskOf,
   type AuditEntry,
   auditTargetName,
+  describeActor,
   isObject,
   type Operator,
   permission,
@@ -237,7 +238,7 @@ const describeTarget = (entry: AuditEntry): string => {
 
 const auditColumns: readonly Column<AuditEntry>[] = [
   { title: 'AT', value: ({ at }) => formatTime(at) },
-  { title: 'WHO', value: ({ actor }) => `${actor.type} ${actor.name}` },
+  { title: 'WHO', value: ({ actor }) => describeActor(actor) },
   { title: 'DID', value: ({ action }) => action },
   { title: 'TO', value: describeTarget },
   { title: 'QUEUE', value: ({ queue }) => queue },

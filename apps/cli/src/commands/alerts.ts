@@ -1,15 +1,16 @@
 import { SpoolProblem } from '@spool/client';
 import {
-  alertChannel,
-  alertChannelType,
-  healthProblemKind,
-  healthProblemSeverity,
   type AlertChannel,
+  alertChannel,
   type AlertChannelType,
+  alertChannelType,
   type AlertSilence,
-  type HealthProblemKind,
-  type HealthProblemSeverity,
+  describeCaller,
   hasUnexpandedVariable,
+  healthProblemKind,
+  type HealthProblemKind,
+  healthProblemSeverity,
+  type HealthProblemSeverity,
 } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import { durationArgument, subcommand } from '../arguments.js';
@@ -34,7 +35,7 @@ const silenceColumns: readonly Column<AlertSilence>[] = [
   { title: 'QUEUES', value: ({ queue }) => queue },
   { title: 'KIND', value: ({ kind }) => kind ?? 'all' },
   { title: 'UNTIL', value: ({ until }) => formatTime(until) },
-  { title: 'BY', value: ({ createdBy }) => createdBy },
+  { title: 'BY', value: ({ createdBy, createdByName }) => describeCaller(createdBy, createdByName) },
   { title: 'REASON', value: ({ reason }) => reason },
 ];
 

@@ -1,13 +1,14 @@
 import {
-  limits,
   type KeyOverride,
   type KeyPauseRequest,
-  type LimitKeyRequest,
+  limits,
   type OverrideTerms,
+  type SeenOverride,
+  unseenChangeOfKey,
 } from '@spool/contracts';
 import { longerPause, overrideAt, pauseAfterWorker } from '@spool/thread-engine';
 import { heldOrReserved } from './leases.js';
-import { pageOf, Refusal, type RouteHandlers } from './router.js';
+import { pageOf, Refusal, refuseUnseen, type RouteHandlers } from './router.js';
 import { isoTime, type OverrideRecord, type QueueRecord, type Store, type TermsRecord } from './store.js';
 
 const isEmpty = (override: OverrideRecord): boolean => override.pause === null && override.limits === null;
@@ -15,7 +16,10 @@ const isEmpty = (override: OverrideRecord): boolean => override.pause === null &
 const keysWithOverride = (store: Store, queue: QueueRecord): string[] =>
   [...queue.overrides.keys()].filter((limitKey) => !isEmpty(store.overrideOf(queue, limitKey)));
 
-const termsOf = ({ nowMs }: Store, { reason, until = null, forMs }: KeyPauseRequest): TermsRecord => {
+const termsOf = (
+  { nowMs }: Store,
+  { reason, until = null, forMs }: Omit<KeyPauseRequest, 'seen'>,
+): TermsRecord => {
   if (until !== null && until <= nowMs) {
     const message = `This time is in the past: it is now ${isoTime(nowMs)}. Send a later time, or leave it out.`;
     throw new Refusal('validation_failed', `/until: ${message}`, { errors: [{ path: '/until', message }] });
@@ -44,11 +48,12 @@ const toOverride = (store: Store, queue: QueueRecord, limitKey: string): KeyOver
 export const overrideHandlers = (store: Store): RouteHandlers => {
   const change = (
     name: string,
-    { limitKey }: LimitKeyRequest,
+    { limitKey, seen = {} }: { readonly limitKey: string; readonly seen?: SeenOverride },
     decide: (present: OverrideRecord) => Partial<OverrideRecord>,
     maxOverrides: number = limits.overrides,
   ): KeyOverride => {
     const queue = store.queue(name);
+    refuseUnseen(unseenChangeOfKey(toOverride(store, queue, limitKey), seen));
     const before = store.overrideOf(queue, limitKey);
     const after = overrideAt({ ...before, ...decide(before) }, store.nowMs);
     if (isEmpty(before) && !isEmpty(after) && keysWithOverride(store, queue).length >= maxOverrides)
@@ -61,7 +66,7 @@ export const overrideHandlers = (store: Store): RouteHandlers => {
   };
   return {
     pauseLimitKey: ({ params, body }) =>
-      change(params.queue, body, (present) => {
+      change(params.queue, { ...body, seen: { pause: body.seen } }, (present) => {
         const pause = { ...termsOf(store, body), sinceMs: present.pause?.sinceMs ?? store.nowMs };
         return { pause: body.shorten === true ? pause : longerPause(present.pause, pause) };
       }),
@@ -75,12 +80,14 @@ export const overrideHandlers = (store: Store): RouteHandlers => {
       change(queue.name, { limitKey }, () => ({ pause }), limits.overridesOfWorkers);
       return { id, status: 'ok', limitKey, until: toTerms(pause).until, changed: pause !== present };
     },
-    resumeLimitKey: ({ params, body }) => change(params.queue, body, () => ({ pause: null })),
+    resumeLimitKey: ({ params, body }) =>
+      change(params.queue, { ...body, seen: { pause: body.seen } }, () => ({ pause: null })),
     setKeyLimits: ({ params, body }) =>
-      change(params.queue, body, () => ({
+      change(params.queue, { ...body, seen: { limits: body.seen } }, () => ({
         limits: { maxInProgress: body.maxInProgress, rate: body.rate, ...termsOf(store, body) },
       })),
-    removeKeyLimits: ({ params, body }) => change(params.queue, body, () => ({ limits: null })),
+    removeKeyLimits: ({ params, body }) =>
+      change(params.queue, { ...body, seen: { limits: body.seen } }, () => ({ limits: null })),
     listOverrides: ({ query: { queue: name, ...query } }) => {
       const queues = name === undefined ? [...store.queues.values()] : [store.queue(name)];
       // Cursor positions also count the keys whose overrides have ended. A cursor therefore stays valid if a program

@@ -1,21 +1,31 @@
 import {
   compareQueue,
   errorHeadline,
-  isLive,
-  issuesOfRetentionChange,
-  mergeQueuePatch,
-  queueConfiguration,
   type HeldThread,
   type HoldRequest,
   type HoldResult,
-  type ThreadHold,
+  isLive,
+  issuesOfRetentionChange,
+  mergeQueuePatch,
   type QueueConfiguration,
+  queueConfiguration,
   type QueuePatch,
   type ResolveRequest,
+  type SeenPause,
+  type ThreadHold,
+  unseenChangeOfPause,
 } from '@spool/contracts';
 import { compareMembers } from '@spool/thread-engine';
 import { lastErrorOf, toQueue, toSummary } from './responses.js';
-import { checkPrecondition, pageOf, Refusal, Unsupported, validate, type RouteHandlers } from './router.js';
+import {
+  checkPrecondition,
+  pageOf,
+  Refusal,
+  Unsupported,
+  validate,
+  type RouteHandlers,
+  refuseUnseen,
+} from './router.js';
 import { isoTime, type QueueRecord, type Store, type ThreadRecord } from './store.js';
 import { restart } from './tasks.js';
 
@@ -92,8 +102,13 @@ export const putQueue = (
 };
 
 export const queueHandlers = (store: Store): RouteHandlers => {
-  const setPause = (name: string, pause: QueueRecord['pause']) =>
-    toQueue(store, Object.assign(store.queue(name), { pause }));
+  const setPause = (name: string, pause: QueueRecord['pause'], seen: SeenPause) => {
+    const { paused, pauseReason: reason, version, updatedAt } = toQueue(store, store.queue(name));
+    refuseUnseen(
+      unseenChangeOfPause('queue', { paused, reason, version, updatedAt: Date.parse(updatedAt) }, seen),
+    );
+    return toQueue(store, Object.assign(store.queue(name), { pause }));
+  };
   return {
     putQueue: ({ params, body, isOnlyCreate }) => {
       checkPrecondition('queue', isOnlyCreate && store.queues.has(params.queue));
@@ -124,8 +139,8 @@ export const queueHandlers = (store: Store): RouteHandlers => {
         [],
       ),
     pauseQueue: ({ params, body }) =>
-      setPause(params.queue, { atMs: store.nowMs, reason: body.reason ?? null }),
-    resumeQueue: ({ params }) => setPause(params.queue, null),
+      setPause(params.queue, { atMs: store.nowMs, reason: body.reason ?? null }, body.seen),
+    resumeQueue: ({ params, body }) => setPause(params.queue, null, body.seen),
   };
 };
 

@@ -206,3 +206,8 @@ export const fetchOf =
       );
     }
   };
+
+/** Refuses a request that has named the state that its caller saw, if that state has changed. */
+export const refuseUnseen = (change: string | null): void => {
+  if (change !== null) throw new Refusal('conflict', change);
+};

@@ -6,15 +6,17 @@ import {
   mergeSchedulePatch,
   patchOfDeclaration,
   type Schedule,
-  scheduleConfiguration,
   type ScheduleConfiguration,
+  scheduleConfiguration,
   type SchedulePatch,
   type ScheduleRun,
+  type SeenPause,
+  unseenChangeOfPause,
 } from '@spool/contracts';
 import { issuesOfSpecs, warningsOfSpecs } from '@spool/contracts/cron';
 import { JsonText } from '../json-text.js';
 import { prepareExact } from './request-body.js';
-import { checkPrecondition, pageOf, Refusal, validate, type RouteHandlers } from './router.js';
+import { checkPrecondition, pageOf, Refusal, validate, type RouteHandlers, refuseUnseen } from './router.js';
 import { nextTimeOf, trigger } from './schedule-runs.js';
 import { isoTime, type RunRecord, type ScheduleRecord, type Store } from './store.js';
 
@@ -135,8 +137,12 @@ const declare = (store: Store, name: string, body: SchedulePatch, { replace, dry
 };
 
 export const scheduleHandlers = (store: Store): RouteHandlers => {
-  const setPause = (name: string, pause: Pick<ScheduleConfiguration, 'paused' | 'note'>) => {
+  const setPause = (name: string, pause: Pick<ScheduleConfiguration, 'paused' | 'note'>, seen: SeenPause) => {
     const { configuration, version } = find(store, name);
+    const { paused, note: reason, updatedAt } = toSchedule(find(store, name));
+    refuseUnseen(
+      unseenChangeOfPause('schedule', { paused, reason, version, updatedAt: Date.parse(updatedAt) }, seen),
+    );
     // Pausing or resuming does not count as a configuration change, so the version stays the same.
     return toSchedule(Object.assign(put(store, name, { ...configuration, ...pause }), { version }));
   };
@@ -187,8 +193,9 @@ export const scheduleHandlers = (store: Store): RouteHandlers => {
         ({ dueAt }) => -Date.parse(dueAt),
       );
     },
-    pauseSchedule: ({ params, body }) => setPause(params.name, { paused: true, note: body.note ?? null }),
-    resumeSchedule: ({ params }) => setPause(params.name, { paused: false }),
+    pauseSchedule: ({ params, body }) =>
+      setPause(params.name, { paused: true, note: body.note ?? null }, body.seen),
+    resumeSchedule: ({ params, body }) => setPause(params.name, { paused: false }, body.seen),
     triggerSchedule: ({ params: { name } }) => toRun(store, trigger(store, find(store, name))),
     deleteSchedule: ({ params }) => void store.schedules.delete(find(store, params.name).name),
   };

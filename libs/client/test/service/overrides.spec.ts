@@ -15,13 +15,25 @@ const setUp = async (client: SpoolClient, keys: readonly string[], limits = {}) 
 };
 
 describe.each([
-  ['the service', () => new SpoolClient({ url: spool.url, apiKey: spool.apiKey })],
-  ['MemorySpool', () => new MemorySpool().client],
-])('The overrides of %s', (_name, connect) => {
+  [
+    'the service',
+    () => new SpoolClient({ url: spool.url, apiKey: spool.apiKey }),
+    { setByName: 'first key' },
+  ],
+  ['MemorySpool', () => new MemorySpool().client, {}],
+])('The overrides of %s', (_name, connect, named) => {
+  it('stay if a request has seen an earlier state', async () => {
+    const { name, overrides } = await setUp(connect(), ['a']);
+    const { pause: seen } = await overrides.pause(name, 'a', { reason: 'down', seen: null });
+    const { pause } = await overrides.pause(name, 'a', { reason: 'legal' });
+    await expect(overrides.resume(name, 'a', { seen })).rejects.toMatchObject({ code: 'conflict' });
+    expect(await overrides.resume(name, 'a', { seen: pause })).toMatchObject({ pause: null });
+  });
+
   it('pause one key, which keeps its own limits after the resume', async () => {
     const { name, take, overrides } = await setUp(connect(), ['a', 'a', 'b']);
     await overrides.setLimits(name, 'a', { maxInProgress: 1 });
-    const terms = { setBy: expect.any(String), since: expect.any(String), until: null };
+    const terms = { setBy: expect.any(String), ...named, since: expect.any(String), until: null };
     expect(await overrides.pause(name, 'a', { reason: 'down' })).toEqual({
       queue: name,
       limitKey: 'a',

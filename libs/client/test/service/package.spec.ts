@@ -82,7 +82,7 @@ describe('The built package', () => {
 });
 
 const idName = /^(id|promoted|newId|taskId|deadTaskId|restartedFrom|restartedAs|forwardedAs)$/;
-const wordingName = /^(leaseToken|detail|reason|heldBy|group|nextCursor)$/;
+const wordingName = /^(leaseToken|detail|reason|heldBy|heldByName|group|nextCursor)$/;
 
 /** Responses without times and wording, with ids numbered by their first appearance. */
 const comparable = (responses: unknown[]): unknown => {

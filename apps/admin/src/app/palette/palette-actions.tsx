@@ -2,11 +2,13 @@ import { useMantineColorScheme } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { type SpotlightActionData, type SpotlightActionGroupData } from '@mantine/spotlight';
 import {
+  describeAuthor,
   formatFilterPart,
-  parseFilter,
   type FoundTask,
+  type KeyOverride,
   limitKey,
   limits,
+  parseFilter,
   type SuggestedThread,
   type TaskSummary,
 } from '@spool/contracts';
@@ -91,6 +93,10 @@ const pauseKeyAction = (text: string, queues: readonly string[]): Action => ({
   id: `Pause limit key ${text}`,
 });
 
+/** Resume ends these pauses, so the offer says whose they are. */
+const describePlace = ({ queue, pause }: KeyOverride): string =>
+  pause === null ? queue : `${queue} ${describeAuthor(pause)}`;
+
 const keyLabel = (text: string): string => `Limit key ${text}`;
 
 /** The offers for a text that is a limit key in these queues. */
@@ -98,8 +104,8 @@ const useKeyActions = (text: string, queues: readonly string[] = []): Action[] =
   const opening = useOpenActions();
   const { data, isLoading } = useAllOverrides(queues.length === 0 ? '' : text);
   const mayChange = useMissingPermission('operate') === null && !isLoading;
-  const paused = (data?.items ?? []).flatMap(({ queue, pause }) => (pause === null ? [] : queue));
-  const unpaused = queues.filter((queue) => !paused.includes(queue));
+  const paused = (data?.items ?? []).filter(({ pause }) => pause !== null);
+  const unpaused = queues.filter((queue) => paused.every((one) => one.queue !== queue));
   const { resume } = useKeyResumption(text, paused);
   if (queues.length === 0) return [];
   const filter = formatFilterPart({ key: 'key', value: text });
@@ -107,7 +113,7 @@ const useKeyActions = (text: string, queues: readonly string[] = []): Action[] =
     action(keyLabel(text), opening.limitKeys({ key: text }), 'Its counts in each queue'),
     action(`Tasks with limit key ${text}`, opening.tasks(filter), `In ${queues.join(', ')}`),
     ...(mayChange && paused.length > 0
-      ? [action(`Resume limit key ${text}`, resume, `Paused in ${paused.join(', ')}`)]
+      ? [action(`Resume limit key ${text}`, resume, `Paused in ${paused.map(describePlace).join(', ')}`)]
       : []),
     ...(mayChange && unpaused.length > 0 ? [pauseKeyAction(text, unpaused)] : []),
   ];

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import { limits, type AuditEntry, type Page } from '@spool/contracts';
+import { type AuditEntry, describeActor, limits, type Page } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { Fragment, useState } from 'react';
 import { useActivity } from '../../api/access.js';
@@ -52,9 +52,8 @@ const Sentence = ({ entry, namesQueue }: EntryProps & { readonly namesQueue: boo
   };
   return (
     <span>
-      {actor.type === 'api-key' && 'The API key '}
       <strong>
-        <IsolatedText text={actor.type === 'system' ? 'Spool' : actor.name} />
+        <IsolatedText text={describeActor(actor)} />
       </strong>{' '}
       {phraseOf(entry, namesQueue)
         .split(/({target}|{queue}|{key}|{task})/)

@@ -1,9 +1,10 @@
 import {
-  auditedTaskOf,
   type AuditActor,
+  auditedTaskOf,
   type AuditEntry,
   auditTargetLabels,
   auditTargetName,
+  describeActor,
 } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { CSSProperties, ReactNode } from 'react';
@@ -33,7 +34,7 @@ export const Actor = ({ actor }: { readonly actor: Omit<AuditActor, 'id'> & Part
     {actor.type === 'api-key' && actor.id ? (
       <KeyName id={actor.id} name={actor.name} />
     ) : (
-      <Name text={actor.name} isPlain />
+      <Name text={actor.type === 'api-key' ? actor.name : describeActor(actor)} isPlain />
     )}
   </Labelled>
 );

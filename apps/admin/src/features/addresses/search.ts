@@ -77,7 +77,7 @@ export const limitKeysSearch = z.object({
   prefix: filledText,
   key: filledText,
   show: choice(['overridden']),
-  sort: limitKeySort.optional().catch(undefined),
+  sort: limitKeySort.exclude(['trouble']).optional().catch(undefined),
   cursor: filledText,
 });
 

@@ -44,38 +44,38 @@ const PauseForm = ({ texts, pause, notifyFailure, onClose }: PauseFormProps) => 
   );
 };
 
-const pauseWith = (reason: string | null): PauseChange => ({ isPaused: true, ...(reason ? { reason } : {}) });
+const pauseWith = (reason: string | null) => ({ isPaused: true, ...(reason ? { reason } : {}) });
 
 interface PauseButtonProps extends Pick<ButtonProps, 'variant' | 'size'> {
   readonly name: string;
-  readonly isPaused: boolean;
-  /** The reason of the present pause, which an undo of its end restores. */
-  readonly reason: string | null;
+  readonly state: PauseState;
   readonly action: Action<PauseState, PauseChange>;
   readonly texts: PauseTexts;
 }
 
 /** Pauses a queue or a schedule with a reason, or resumes it. Both can be undone. */
 export const PauseButton = (props: PauseButtonProps) => {
-  const { name, isPaused, reason, texts, variant = 'subtle', size = 'compact-xs' } = props;
+  const { name, state, texts, variant = 'subtle', size = 'compact-xs' } = props;
+  const { paused: isPaused, reason } = state;
   const { run, runAsync, isPending } = props.action;
   const notifyFailure = (error: Error) => showFailure(`${name} was not changed`, error);
-  const showChange = (message: string, undoneMessage: string, undoing: PauseChange) => (undoes: PauseState) =>
-    showUndoable({ message, undo: () => runAsync({ ...undoing, undoes }).then(() => undoneMessage) });
+  const showChange =
+    (message: string, undoneMessage: string, undoing: Omit<PauseChange, 'seen'>) => (seen: PauseState) =>
+      showUndoable({ message, undo: () => runAsync({ ...undoing, seen }).then(() => undoneMessage) });
   const resume = () =>
     run(
-      { isPaused: false },
+      { isPaused: false, seen: state },
       { notifyFailure, notify: showChange(`Resumed ${name}`, `Paused ${name} again`, pauseWith(reason)) },
     );
   // Somebody else can pause it while the dialog is open. A second pause would replace their reason, and its undo would
   // end their pause.
-  const isPausedNow = useRef(isPaused);
+  const latest = useRef(state);
   useEffect(() => {
-    isPausedNow.current = isPaused;
-  }, [isPaused]);
+    latest.current = state;
+  }, [state]);
   const pause = async (given: string) => {
-    if (isPausedNow.current) return showSuccess(`${name} is already paused, so nothing changed`);
-    await runAsync(pauseWith(given)).then(
+    if (latest.current.paused) return showSuccess(`${name} is already paused, so nothing changed`);
+    await runAsync({ ...pauseWith(given), seen: latest.current }).then(
       showChange(`Paused ${name}`, `Resumed ${name}`, { isPaused: false }),
     );
   };

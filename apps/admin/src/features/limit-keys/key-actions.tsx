@@ -16,7 +16,7 @@ export const KeyActions = ({ row }: { readonly row: KeyRow }) => {
   const q = formatFilterPart({ key: 'key', value: limitKey });
   return (
     <>
-      <PauseKeyAction queue={queue} limitKey={limitKey} isPaused={pause !== null} />
+      <PauseKeyAction queue={queue} limitKey={limitKey} pause={pause} />
       <ActionMenu name={`Actions for key ${limitKey} in ${queue}`} isInRow>
         <LimitKeyAction queue={queue} limitKey={limitKey} limits={limits} />
         <RemoveLimitsAction queue={queue} limitKey={limitKey} limits={limits} />

@@ -1,4 +1,5 @@
 import { Link } from '@tanstack/react-router';
+import { useLimitKeys } from '../../api/limit-keys.js';
 import { openDialog } from '../../ui/page/dialogs.js';
 import { Facts } from '../../ui/page/page.js';
 import { RelativeTime } from '../../ui/time/time.js';
@@ -6,7 +7,36 @@ import { QueueLink } from '../addresses/links.js';
 import { KeyCount, keyCounts, searchOf, type KeyRow } from './key-counts.js';
 import { KeyLimits, KeyPause } from './key-overrides.js';
 
-const KeyDetails = ({ row }: { readonly row: KeyRow }) => {
+const noTasks = {
+  ready: 0,
+  waiting: 0,
+  scheduled: 0,
+  backoff: 0,
+  paused: 0,
+  running: 0,
+  failing: 0,
+  dead: 0,
+};
+
+/** A row as it is now. It is read by itself, because a change can take it out of the list behind the dialog. */
+const usePresentRow = (row: KeyRow): KeyRow => {
+  const { queue, limitKey } = row;
+  const { data, isFetchedAfterMount } = useLimitKeys({ queue, limitKey });
+  if (data === undefined || !isFetchedAfterMount) return row;
+  const listed = data.items.find((one) => one.limitKey === limitKey);
+  const idle = {
+    ...row,
+    counts: noTasks,
+    pause: null,
+    limits: null,
+    oldestReadyAt: null,
+    maxInProgress: null,
+  };
+  return { ...(listed ?? idle), isLowerBound: data.incompleteQueues.includes(queue) };
+};
+
+const KeyDetails = ({ opened }: { readonly opened: KeyRow }) => {
+  const row = usePresentRow(opened);
   const { queue, pause, limits, oldestReadyAt } = row;
   return (
     <div className="key-details">
@@ -40,4 +70,4 @@ const KeyDetails = ({ row }: { readonly row: KeyRow }) => {
 
 /** Shows a row whole. A narrow table leaves out some counts, and cuts a long name or reason. */
 export const showKeyDetails = (row: KeyRow): void =>
-  openDialog({ title: `Key ${row.limitKey}`, render: () => <KeyDetails row={row} /> });
+  openDialog({ title: `Key ${row.limitKey}`, render: () => <KeyDetails opened={row} /> });

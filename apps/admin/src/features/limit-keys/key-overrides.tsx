@@ -1,13 +1,12 @@
-import type { KeyOverride, OverrideTerms, QueueLimits } from '@spool/contracts';
+import { describeCaller, type KeyOverride, type OverrideTerms, type QueueLimits } from '@spool/contracts';
 import { useQueue } from '../../api/queues.js';
 import { IsolatedText } from '../../ui/text/text.js';
 import { RelativeTime } from '../../ui/time/time.js';
 import { describeKeyLimit, differsFromPerKey } from '../overrides/override-text.js';
-import { AuthoredText } from '../reads/authored-text.js';
 import { StatusBadge } from '../tasks/task-status.js';
 
 /** The reason comes first, because a row cuts the line short. */
-const Terms = ({ reason, setBy, since, until }: OverrideTerms) => (
+const Terms = ({ reason, setBy, setByName, since, until }: OverrideTerms) => (
   <>
     {reason !== null && (
       <>
@@ -15,7 +14,7 @@ const Terms = ({ reason, setBy, since, until }: OverrideTerms) => (
       </>
     )}
     <span className="faint">
-      <AuthoredText text={`by ${setBy}`} /> <RelativeTime at={since} /> ·{' '}
+      <IsolatedText text={`by ${describeCaller(setBy, setByName)}`} /> <RelativeTime at={since} /> ·{' '}
       {until === null ? (
         'no end'
       ) : (

@@ -1,8 +1,9 @@
-import type { KeyOverride } from '@spool/contracts';
-import { useRemoveKeyLimits } from '../../api/overrides.js';
+import type { KeyOverride, QueueLimits } from '@spool/contracts';
+import { exceedsPerKey } from '@spool/thread-engine';
+import { useRemoveKeyLimits, useSetKeyLimits } from '../../api/overrides.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, type ActionButtonProps } from '../../ui/buttons/buttons.js';
-import { showFailure, showSuccess } from '../changes/toasts.js';
+import { showFailure, showSuccess, showUndoable } from '../changes/toasts.js';
 import { askToLimitKey, askToPauseKey } from './override-dialogs.js';
 import { useKeyResumption } from './resume-key.js';
 
@@ -19,8 +20,9 @@ const RowButton = (props: ActionButtonProps) => (
 );
 
 /** Pauses or resumes a key. It is one button, so that it keeps the focus. */
-export const PauseKeyAction = ({ queue, limitKey, isPaused }: Key & { readonly isPaused: boolean }) => {
-  const { resume, isPending } = useKeyResumption(limitKey, [queue]);
+export const PauseKeyAction = ({ queue, limitKey, pause }: Key & Pick<KeyOverride, 'pause'>) => {
+  const isPaused = pause !== null;
+  const { resume, isPending } = useKeyResumption(limitKey, [{ queue, pause }]);
   const label = isPaused ? 'Resume' : 'Pause';
   return (
     <RowButton
@@ -32,11 +34,24 @@ export const PauseKeyAction = ({ queue, limitKey, isPaused }: Key & { readonly i
   );
 };
 
+/** Removes the limits of a key. The undo is offered only to an operator who may set those limits. */
 export const RemoveLimitsAction = ({ queue, limitKey, limits }: LimitedKey) => {
   const { run, isPending } = useRemoveKeyLimits(queue, limitKey);
+  const { runAsync: setLimits } = useSetKeyLimits(queue);
+  const isAdmin = useMissingPermission('admin') === null;
+  const showRemoval = (perKey: QueueLimits['perKey']) => {
+    const message = `Removed the limits of key ${limitKey} in ${queue}`;
+    if (limits === null || (!isAdmin && exceedsPerKey(limits, perKey ?? {}))) return showSuccess(message);
+    const { maxInProgress, rate, until, reason } = limits;
+    const request = { limitKey, maxInProgress, rate, until, reason: reason ?? undefined, seen: null };
+    showUndoable({
+      message,
+      undo: () => setLimits(request).then(() => `Limited key ${limitKey} in ${queue} again`),
+    });
+  };
   const remove = () =>
-    run(undefined, {
-      notify: () => showSuccess(`Removed the limits of key ${limitKey} in ${queue}`),
+    run(limits, {
+      notify: showRemoval,
       notifyFailure: (error) => showFailure(`The limits of key ${limitKey} were not removed`, error),
     });
   return <RowButton label="Remove limits" isBusy={isPending} isHidden={limits === null} onClick={remove} />;

@@ -1,14 +1,16 @@
 /** The dialogs that pause a limit key, or give it its own limits. */
 import { Checkbox, NativeSelect, SimpleGrid, Stack, TextInput } from '@mantine/core';
+import { SpoolProblem } from '@spool/client';
 import {
+  describeAuthor,
   describeKeyPause,
-  type KeyOverride,
   keyLimitsRequest,
+  type KeyOverride,
   limitKey as limitKeySchema,
   limits,
   queueName,
 } from '@spool/contracts';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useController, useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { UnusualOutcome } from '../../api/lost-answers.js';
@@ -93,6 +95,17 @@ const PresentPause = ({ queue, limitKey, pause }: KeyOverride) =>
     </p>
   );
 
+const hasReason = ({ pause }: KeyOverride): boolean => Boolean(pause?.reason);
+
+/** The pauses that a key has in the chosen queues. The dialog shows them, and its request names them. */
+const usePresentPauses = (limitKey: string, queues: readonly string[]) => {
+  const present = (useAllOverrides(limitKey).data?.items ?? []).filter(
+    (one) => one.pause !== null && queues.includes(one.queue),
+  );
+  const shownIn = (queue: string) => present.find((one) => one.queue === queue) ?? { queue, pause: null };
+  return { present, shownIn };
+};
+
 const PauseKeyForm = ({ limitKey, queues, onClose }: PauseKeyProps) => {
   const { form, field, submit, refusals } = useSchemaForm(pauseForm, {
     limitKey,
@@ -103,19 +116,20 @@ const PauseKeyForm = ({ limitKey, queues, onClose }: PauseKeyProps) => {
   });
   const chosen = useController({ control: form.control, name: 'queues' });
   const [forMs, typedKey] = useWatch({ control: form.control, name: ['forMs', 'limitKey'] });
-  const present = (useAllOverrides(limitKey || typedKey.trim()).data?.items ?? []).filter(
-    (one) => one.pause !== null && chosen.field.value.includes(one.queue),
-  );
+  const { present, shownIn } = usePresentPauses(limitKey || typedKey.trim(), chosen.field.value);
   const { run, isPending, data, error: failure } = usePauseKey();
   const { kept = [], refused = [] } = data ?? {};
   const duration = durations.find(({ value }) => value === forMs)?.label;
   const lasting = duration === undefined ? endless.label : `for ${duration}`;
-  const pause = submit((values) =>
-    run(values, {
-      onSuccess: ({ paused }) => paused.length === values.queues.length && onClose(),
-      notify: ({ paused }) =>
-        paused.length > 0 && showSuccess(`Paused key ${values.limitKey} in ${queuesOf(paused)} ${lasting}`),
-    }),
+  const pause = submit(({ queues: named, ...values }) =>
+    run(
+      { ...values, shown: named.map(shownIn) },
+      {
+        onSuccess: ({ paused }) => paused.length === named.length && onClose(),
+        notify: ({ paused }) =>
+          paused.length > 0 && showSuccess(`Paused key ${values.limitKey} in ${queuesOf(paused)} ${lasting}`),
+      },
+    ),
   );
   return (
     <DialogForm submitLabel="Pause key" isBusy={isPending} onSubmit={pause}>
@@ -138,7 +152,12 @@ const PauseKeyForm = ({ limitKey, queues, onClose }: PauseKeyProps) => {
         {duration !== undefined && present.length + kept.length > 0 && (
           <Checkbox label={`Shorten a longer pause to ${duration}`} {...form.register('shorten')} />
         )}
-        <TextInput {...reasonField} data-autofocus {...field('reason')} />
+        <TextInput
+          {...reasonField}
+          placeholder={present.some(hasReason) ? 'the present reason' : undefined}
+          data-autofocus
+          {...field('reason')}
+        />
         {kept.length > 0 && (
           <Failure>Nothing changed in {queuesOf(kept)}, where the key already has a longer pause.</Failure>
         )}
@@ -190,22 +209,51 @@ const AfterEnd = ({ queue, limits: present }: Pick<KeyOverride, 'queue' | 'limit
 
 const describeNotSet = (error: Error): string => `The limits were not set. ${describeError(error)}`;
 
+const PresentLimits = (present: NonNullable<KeyOverride['limits']>) => (
+  <p className="dialog-text">
+    <AuthoredText
+      text={`The key is now limited to ${describeKeyLimit(present)}, ${describeAuthor(present)}.`}
+    />
+  </p>
+);
+
+/**
+ * The limits that a key has now, and those that the request names. The fields begin with the limits of a row, so the
+ * first request names those, even if a colleague's limits have appeared above the fields. A refusal points to them.
+ */
+const useSeenLimits = (
+  { queue, limitKey, limits: given }: Omit<KeyLimitsProps, 'onClose'>,
+  typedKey: string,
+) => {
+  const { data, isLoading } = useAllOverrides(limitKey || typedKey);
+  const [namesPresent, setNamesPresent] = useState(limitKey === '');
+  const present =
+    data === undefined ? given : (data.items.find((one) => one.queue === queue)?.limits ?? null);
+  const showPresent = (error: Error) => {
+    if (error instanceof SpoolProblem && error.code === 'conflict') setNamesPresent(true);
+  };
+  return { present, seen: namesPresent ? present : given, isLoading, showPresent };
+};
+
 const KeyLimitsForm = ({ queue, limitKey, limits: given, onClose }: KeyLimitsProps) => {
   const values = { limitKey, ...limitValuesOf(given ?? {}), forMs: '', reason: given?.reason ?? '' };
   const { form, field, submit, refusals } = useSchemaForm(limitsForm, values);
   const [forMs, typedKey] = useWatch({ control: form.control, name: ['forMs', 'limitKey'] });
-  const { data, isLoading } = useAllOverrides(limitKey || typedKey.trim());
+  const { present, seen, isLoading, showPresent } = useSeenLimits(
+    { queue, limitKey, limits: given },
+    typedKey.trim(),
+  );
   // Limits that end while the dialog is open keep their past end, which the service refuses. They must not become endless.
-  const present = data?.items.find((one) => one.queue === queue)?.limits ?? given;
-  const presentEnd = present?.until ?? null;
+  const presentEnd = (present ?? given)?.until ?? null;
   const until = forMs === '' ? presentEnd : null;
   const hasEnd = until !== null || durations.some(({ value }) => value === forMs);
   const { run, isPending, error } = useSetKeyLimits(queue);
   const save = submit((request) =>
     run(
-      { ...request, until },
+      { ...request, until, seen },
       {
         onSuccess: onClose,
+        onError: showPresent,
         notify: () => showSuccess(`Limited key ${request.limitKey} in ${queue}`),
       },
     ),
@@ -222,6 +270,7 @@ const KeyLimitsForm = ({ queue, limitKey, limits: given, onClose }: KeyLimitsPro
       </p>
       <Stack gap="sm">
         {limitKey === '' && <TextInput {...keyField} {...field('limitKey')} />}
+        {present !== null && <PresentLimits {...present} />}
         <SimpleGrid cols={2} spacing="sm">
           <TextInput
             label="Tasks in progress"

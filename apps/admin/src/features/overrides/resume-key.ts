@@ -1,12 +1,12 @@
-import { useResumeKey } from '../../api/overrides.js';
+import { type ShownPause, useResumeKey } from '../../api/overrides.js';
 import { showFailure, showSuccess } from '../changes/toasts.js';
 
 /** Resumes a key in some queues, and says in which of them that succeeded. */
-export const useKeyResumption = (limitKey: string, queues: readonly string[]) => {
+export const useKeyResumption = (limitKey: string, shown: readonly ShownPause[]) => {
   const { run, isPending } = useResumeKey();
   const resume = () =>
     run(
-      { limitKey, queues },
+      { limitKey, shown },
       {
         notify: ({ accepted, refused }) => {
           if (accepted.length > 0)

@@ -1,4 +1,4 @@
-import { counted, type DeathHold, type Resolution, type ThreadHold } from '@spool/contracts';
+import { counted, type DeathHold, describeCaller, type Resolution, type ThreadHold } from '@spool/contracts';
 import { useState, type ReactNode } from 'react';
 import type { Reasoned } from '../../api/client.js';
 import { useMissingPermission } from '../../api/session.js';
@@ -39,9 +39,9 @@ export const threadOf = ({ threadId, queue }: DeathHold): ThreadKey => ({
 });
 
 /** Who has placed a hold, when and why. */
-export const HoldText = ({ hold: { heldBy, heldAt, reason } }: { readonly hold: ThreadHold }) => (
+export const HoldText = ({ hold: { heldBy, heldByName, heldAt, reason } }: { readonly hold: ThreadHold }) => (
   <p className="dialog-text">
-    Held by <IsolatedText text={heldBy} /> <RelativeTime at={heldAt} />:{' '}
+    Held by <IsolatedText text={describeCaller(heldBy, heldByName)} /> <RelativeTime at={heldAt} />:{' '}
     <strong>
       <IsolatedText text={reason} />
     </strong>

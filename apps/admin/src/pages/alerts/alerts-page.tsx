@@ -1,4 +1,4 @@
-import type { AlertChannel, AlertSilence } from '@spool/contracts';
+import { type AlertChannel, type AlertSilence, describeCaller } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import {
@@ -110,7 +110,12 @@ const silenceColumns: readonly Column<AlertSilence>[] = [
   nameListColumn('Queues', ({ queue }) => [queue], { showsOnPhone: true }),
   { name: 'Kind', width: 140, showsOnPhone: false, cell: ({ kind }) => kind ?? 'every kind' },
   { name: 'Reason', showsOnPhone: false, cell: ({ reason }) => textOrDash(reason) },
-  { name: 'By', width: 160, showsOnPhone: false, cell: ({ createdBy }) => textOrDash(createdBy) },
+  {
+    name: 'By',
+    width: 160,
+    showsOnPhone: false,
+    cell: ({ createdBy, createdByName }) => textOrDash(describeCaller(createdBy, createdByName)),
+  },
   timeColumn('Ends', ({ until }) => until),
   actionsColumn(60, (silence) => <EndSilence silence={silence} />),
 ];

@@ -1,10 +1,9 @@
 import { auditedTaskOf, auditAction, type AuditEntry, counted } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useState } from 'react';
-import { readAuditPage, useAudit, type AuditFilter } from '../../api/access.js';
+import { readAuditPage, useAudit, useAuditEntry, type AuditFilter } from '../../api/access.js';
 import { errorOf } from '../../api/client.js';
 import { useExactText } from '../../api/exact-names.js';
-import type { LiveList } from '../../api/live/live-list.js';
 import { ActivityViews } from '../../features/activity/activity-views.js';
 import { OperationTarget, Actor, auditColumns, Target } from '../../features/activity/audit-columns.js';
 import {
@@ -89,26 +88,28 @@ const EntryDetails = ({ entry }: { readonly entry: AuditEntry }) => {
 
 interface EntryPanelProps {
   readonly id: string;
-  readonly list: LiveList<AuditEntry>;
+  /** The entries that the list has loaded. */
+  readonly rows: readonly AuditEntry[];
   readonly onClose: () => void;
 }
 
-const MissingEntry = ({ list: { isLoading, loadError, retry } }: Pick<EntryPanelProps, 'list'>) => {
-  if (isLoading) return <FactSkeletons />;
-  if (loadError !== null) return <ErrorNotice error={loadError} onRetry={retry} />;
+const MissingEntry = ({ query }: { readonly query: ReturnType<typeof useAuditEntry> }) => {
+  if (query.error !== null) return <ErrorNotice error={query.error} onRetry={() => void query.refetch()} />;
+  if (query.isPending) return <FactSkeletons />;
   return (
     <div className="notice">
-      <h2>Not in this list</h2>
-      <p>The entry is further down in the list, or the filter excludes it.</p>
+      <h2>No such entry</h2>
+      <p>The log has no entry with this id. Spool deletes old entries.</p>
     </div>
   );
 };
 
-const EntryPanel = ({ id, list, onClose }: EntryPanelProps) => {
-  const entry = list.rows.find((row) => row.id === id);
+const EntryPanel = ({ id, rows, onClose }: EntryPanelProps) => {
+  const query = useAuditEntry(id);
+  const entry = rows.find((row) => row.id === id) ?? query.data ?? undefined;
   return (
     <SidePanel label={`Audit entry ${id}`} title={entry?.action ?? `Audit entry ${id}`} onClose={onClose}>
-      {entry === undefined ? <MissingEntry list={list} /> : <EntryDetails entry={entry} />}
+      {entry === undefined ? <MissingEntry query={query} /> : <EntryDetails entry={entry} />}
     </SidePanel>
   );
 };
@@ -192,7 +193,7 @@ export const AuditPage = () => {
       isFullHeight
       panel={
         open !== undefined && (
-          <EntryPanel id={open} list={list} onClose={() => show({ open: undefined }, false)} />
+          <EntryPanel id={open} rows={list.rows} onClose={() => show({ open: undefined }, false)} />
         )
       }
     >

@@ -51,7 +51,7 @@ const StatusAction = ({ group }: GroupProps) => {
         label="Reopen"
         disabledReason={disabledReason}
         isBusy={change.isPending}
-        onClick={() => change.run(undefined, { notifyFailure })}
+        onClick={() => change.run(group.note, { notifyFailure })}
       />
     );
   return (

@@ -13,7 +13,7 @@ import { Scroller } from '../../ui/tables/scroller.js';
 
 const route = getRouteApi('/console/limit-keys');
 
-const sortLabels: Readonly<Record<LimitKeySort, string>> = {
+const sortLabels: Readonly<Record<Exclude<LimitKeySort, 'trouble'>, string>> = {
   ready: 'Most ready',
   waiting: 'Most waiting',
   scheduled: 'Most scheduled',
@@ -62,7 +62,9 @@ const Filters = ({ search: { prefix, key, queue, show, sort } }: SearchProps) =>
         label="Sort by"
         all="Worst first"
         value={sort}
-        choices={limitKeySort.options.map((value) => ({ value, label: sortLabels[value] }))}
+        choices={limitKeySort
+          .exclude(['trouble'])
+          .options.map((value) => ({ value, label: sortLabels[value] }))}
         onChange={(value) => change({ sort: value })}
       />
     </search>

@@ -1,4 +1,4 @@
-import { formatCount, type Operation } from '@spool/contracts';
+import { describeCaller, formatCount, type Operation } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import { useOperations } from '../../api/operations.js';
 import { QueueName } from '../../features/addresses/queue-name.js';
@@ -59,7 +59,10 @@ const columns: readonly Column<Operation>[] = [
     { name: 'First error', wishedWidth: 320, showsOnPhone: false },
   ),
   { ...textColumn('Reason', ({ reason }) => reason), width: 120 },
-  { ...textColumn('By', ({ createdBy }) => createdBy), width: 110 },
+  {
+    ...textColumn('By', ({ createdBy, createdByName }) => describeCaller(createdBy, createdByName)),
+    width: 110,
+  },
   ageColumn('Started', ({ createdAt }) => createdAt),
 ];
 

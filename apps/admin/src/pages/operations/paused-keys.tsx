@@ -65,7 +65,7 @@ export const PausedKeysNotice = ({
           <AuthoredText
             text={`Restarted tasks wait, because key ${describeKeyPause(limitKey, queue, override)}.`}
           />{' '}
-          <PauseKeyAction queue={queue} limitKey={limitKey} isPaused />
+          <PauseKeyAction queue={queue} limitKey={limitKey} pause={override} />
         </p>
       ))}
       {state === 'canary' && (

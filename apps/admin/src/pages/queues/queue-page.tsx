@@ -18,7 +18,7 @@ import { useFirstKeys } from '../../api/limit-keys.js';
 import { useFirstWorkers, useProblems, useRecentErrors } from '../../api/monitoring.js';
 import { useHasOverrides } from '../../api/overrides.js';
 import { usePushResponses } from '../../api/push.js';
-import { useDeleteQueue, useQueue, useSetBreaker, useSetPaused } from '../../api/queues.js';
+import { useDeleteQueue, useQueue, pauseOfQueue, useSetBreaker, useSetPaused } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActivitySection, initialActivity } from '../../features/activity/activity-section.js';
 import type { QueueSearch } from '../../features/addresses/search.js';
@@ -96,19 +96,19 @@ const BreakerControl = ({ queue: { name, breakerStatus } }: QueueProps) => {
   const { run, isPending } = useSetBreaker(name);
   const disabledReason = useMissingPermission('operate');
   if (breakerStatus === undefined) return null;
-  const { state } = breakerStatus;
+  const { state, since, reason } = breakerStatus;
   const { verb, done, effect } = breakerCommands[state];
   return (
     // The key ends the dialog when the state changes, so that its button never turns into the opposite command.
     <ConfirmedAction
-      key={state}
+      key={JSON.stringify([state, since, reason])}
       label={`${verb} breaker`}
       disabledReason={disabledReason}
       title={`${verb} the breaker of ${name}?`}
       confirmLabel={`${verb} it`}
       isBusy={isPending}
       onConfirm={(close) =>
-        run(state === 'closed', {
+        run(breakerStatus, {
           notify: () => showSuccess(`${done} the breaker of ${name}`),
           notifyFailure: (error) => showFailure(`The breaker of ${name} was not changed`, error),
           onSettled: close,
@@ -125,16 +125,15 @@ interface PauseControlProps extends Pick<ButtonProps, 'variant' | 'size'> {
 }
 
 /** Pauses a queue, with a reason, or resumes it. */
-export const PauseControl = ({ queue: { name, paused, pauseReason }, ...look }: PauseControlProps) => (
+export const PauseControl = ({ queue, ...look }: PauseControlProps) => (
   <PauseButton
-    name={name}
-    isPaused={paused}
-    reason={pauseReason}
-    action={useSetPaused(name)}
+    name={queue.name}
+    state={pauseOfQueue(queue)}
+    action={useSetPaused(queue.name)}
     texts={{
       effect: (
         <>
-          Workers get no tasks of <bdi>{name}</bdi> until it is resumed. Running tasks continue.
+          Workers get no tasks of <bdi>{queue.name}</bdi> until it is resumed. Running tasks continue.
         </>
       ),
       reasonLabel: 'Reason',

@@ -3,6 +3,7 @@ import { counted, limits, type Schedule, type ScheduleRun } from '@spool/contrac
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
 import { z } from 'zod';
 import {
+  pauseOfSchedule,
   useBackfill,
   useBackfillPreview,
   useDeleteSchedule,
@@ -51,14 +52,13 @@ interface ScheduleProps {
 
 /** Pauses a schedule, with a note, or resumes it. */
 export const SchedulePauseControl = ({
-  schedule: { name, paused, note },
+  schedule,
   ...look
 }: ScheduleProps & Pick<ButtonProps, 'variant' | 'size'>) => (
   <PauseButton
-    name={name}
-    isPaused={paused}
-    reason={note}
-    action={useSetSchedulePaused(name)}
+    name={schedule.name}
+    state={pauseOfSchedule(schedule)}
+    action={useSetSchedulePaused(schedule.name)}
     texts={{
       effect:
         'While the schedule is paused, it enqueues no tasks. Spool does not catch up on those runs when you resume the schedule.',

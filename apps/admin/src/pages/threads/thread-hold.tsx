@@ -1,11 +1,12 @@
 import { Checkbox, Group, TextInput } from '@mantine/core';
 import {
+  describeCaller,
   goneDeadTaskText,
-  limits,
-  untilResolvedText,
   type HoldResult,
+  limits,
   type ThreadHold,
   type ThreadStrip,
+  untilResolvedText,
 } from '@spool/contracts';
 import { useState } from 'react';
 import { useMissingPermission } from '../../api/session.js';
@@ -139,7 +140,8 @@ export const HoldBanner = ({ thread, hold, strip }: HoldProps) => (
       <StuckHeadline strip={strip} />,{' '}
       {hold.deadTaskId === undefined ? (
         <>
-          by <IsolatedText text={hold.heldBy} />: <IsolatedText text={hold.reason} />
+          by <IsolatedText text={describeCaller(hold.heldBy, hold.heldByName)} />:{' '}
+          <IsolatedText text={hold.reason} />
         </>
       ) : (
         <>

@@ -1,5 +1,6 @@
 import { Button } from '@mantine/core';
 import {
+  describeCaller,
   formatCount,
   type HeldThread,
   limits,
@@ -49,7 +50,12 @@ const holdColumns: readonly Column<HeldThread>[] = [
   errorColumnOf((hold) => <HoldReason hold={hold} />, { name: 'Reason' }),
   countColumn('Tasks', ({ size }) => size, { width: 56 }),
   ageColumn('Hold began', ({ heldAt }) => heldAt),
-  { name: 'By', width: 120, showsOnPhone: false, cell: ({ heldBy }) => <IsolatedText text={heldBy} /> },
+  {
+    name: 'By',
+    width: 120,
+    showsOnPhone: false,
+    cell: ({ heldBy, heldByName }) => <IsolatedText text={describeCaller(heldBy, heldByName)} />,
+  },
   {
     name: 'Ends',
     width: 120,

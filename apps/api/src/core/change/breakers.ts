@@ -1,4 +1,4 @@
-import type { BreakerStatus } from '@spool/contracts';
+import { type BreakerStatus, type SeenBreaker, unseenChangeOfBreaker } from '@spool/contracts';
 import {
   type Breaker,
   closeBreaker,
@@ -11,7 +11,7 @@ import {
 import type { Sql } from '../../database/pipelined-session.js';
 import { type AuditContext, systemAuditContext } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
-import { SpoolError } from '../../shared/spool-error.js';
+import { refuseUnseen, SpoolError } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/access/audit-log.js';
 import {
@@ -83,9 +83,10 @@ const countInBreaker = (
 export interface BreakerCommand {
   readonly state: Breaker['state'];
   readonly reason?: string | undefined;
+  readonly seen?: SeenBreaker;
 }
 
-/** Opens or closes a queue's breaker (B6). Throws `conflict` if the queue has no breaker. */
+/** Opens or closes a queue's breaker (B6). Throws `conflict` if it has no breaker, or one that is not as `seen`. */
 export const commandBreaker = async (
   sql: Sql,
   queue: QueueRecord,
@@ -94,6 +95,8 @@ export const commandBreaker = async (
 ): Promise<void> => {
   const { state, reason = null } = command;
   const { breaker: before, nowMs } = await loadLockedBreaker(sql, queue);
+  const present = { state: before.state, since: before.sinceMs, reason: reasonOf(before) };
+  refuseUnseen(unseenChangeOfBreaker(present, command.seen));
   const after = state === 'open' ? openBreaker(before, reason, nowMs) : closeBreaker(before, nowMs);
   storeBreakers(sql, [{ queueId: queue.id, breaker: after }]);
   recordChange(sql, audit, queue, { before, after, reason });
@@ -108,6 +111,8 @@ const loadLockedBreaker = async (sql: Sql, queue: QueueRecord): Promise<BreakerN
     `Queue "${queue.name}" has no breaker: add "breaker" to its configuration, or pause the queue.`,
   );
 };
+
+const reasonOf = (breaker: Breaker): string | null => (breaker.state === 'open' ? breaker.reason : null);
 
 const summaryOf = ({ state, sinceMs }: Breaker) => ({ state, since: isoTimeOrNull(sinceMs) });
 
@@ -132,7 +137,7 @@ const recordChange = (
 /** Converts a breaker to its API representation. */
 export const breakerStatusOf = ({ policy, breaker, nowMs }: BreakerNow): BreakerStatus => ({
   ...summaryOf(breaker),
-  reason: breaker.state === 'open' ? breaker.reason : null,
+  reason: reasonOf(breaker),
   nextProbeAt: breaker.state === 'open' ? isoTime(nextProbeAtMs(policy, breaker)) : null,
   rampUntil: isoTimeOrNull(rampOf(policy, breaker, nowMs)?.untilMs ?? null),
 });

@@ -2,8 +2,9 @@
  * Translates the filters of the audit log into the values that the log stores. Users may write actors and targets the
  * way the console and the command line display them.
  */
-import { auditTargetLabels, queueName, taskId as taskIdSchema } from '@spool/contracts';
+import { auditTargetLabels, describeActor, queueName, taskId as taskIdSchema } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
+import { systemCaller } from '../../shared/caller.js';
 import type { Mention } from '../../store/access/audit-mentions.js';
 import { findIdsNamed } from '../../store/access/audit-names.js';
 import { selectOperationsOfTask } from '../../store/access/audited-tasks.js';
@@ -22,12 +23,24 @@ const idsAfter = (words: readonly string[], text: string): string[] =>
     text.startsWith(`${word}:`) || text.startsWith(`${word} `) ? text.slice(word.length + 1) : [],
   );
 
+/** The console writes a key as `NAME (ID)` if another key has the same name. */
+const idsInBrackets = (text: string): string[] => / \((\w+)\)$/.exec(text)?.slice(1) ?? [];
+
 export const actorsOf = async (sql: Sql, text: string | undefined): Promise<(string | undefined)[]> => {
   if (text === undefined || text === 'system' || text.startsWith('operator:')) return [text];
   const keys = [text, ...idsAfter(['key', 'api-key'], text)];
-  const keyIds = new Set([...keys, ...(await findIdsNamed(sql, 'api-key', keys, mostNamed))]);
+  const keyIds = new Set([
+    ...keys,
+    ...idsInBrackets(text),
+    ...(await findIdsNamed(sql, 'api-key', keys, mostNamed)),
+  ]);
   const operators = text.startsWith('key:') ? [] : [text, ...idsAfter(['operator'], text)];
-  return [...operators.map((name) => `operator:${name}`), ...Array.from(keyIds, (id) => `key:${id}`)];
+  const system = text === describeActor(systemCaller.actor) ? [systemCaller.name] : [];
+  return [
+    ...system,
+    ...operators.map((name) => `operator:${name}`),
+    ...Array.from(keyIds, (id) => `key:${id}`),
+  ];
 };
 
 const storedTargetsOf = (text: string): string[] => {
@@ -54,6 +67,9 @@ export const targetsOf = async (
     stored.flatMap((target) => (target.startsWith(`${type}:`) ? target.slice(type.length + 1) : []));
   const taskIds = idsOfType('task').filter((id) => taskIdSchema.safeParse(id).success);
   const queues = idsOfType('queue').filter((name) => queueName.safeParse(name).success);
+  const keys = idsOfType('api-key')
+    .flatMap(idsInBrackets)
+    .map((id) => `api-key:${id}`);
   const related = await Promise.all([
     ...taskIds.map(async (id) =>
       (await selectOperationsOfTask(sql, id, mostOperations)).map((one) => `operation:${one}`),
@@ -63,7 +79,7 @@ export const targetsOf = async (
     ),
   ]);
   return {
-    targets: [...new Set([...stored, ...related.flat()])],
+    targets: [...new Set([...stored, ...keys, ...related.flat()])],
     mentions: [...taskIds.map((taskId) => ({ taskId })), ...queues.map((queue) => ({ queue }))],
   };
 };

@@ -57,11 +57,16 @@ const shownCounts = (all: KeyCounts, { isPaused }: QueueRecord): LimitKeyCounts 
 const oldestReadyMsOf = (counts: KeyCounts, { isPaused }: QueueRecord): number | null =>
   isPaused ? null : counts.oldestReadyMs;
 
+/** Spool counts far fewer tasks of a queue, and a product of this and a count is still exact. */
+const aboveEveryBacklog = 2 ** 26;
+
 const rankOf = (all: KeyCounts, queue: QueueRecord, sort: LimitKeySort | undefined): number => {
   if (sort === 'wait') return oldestReadyMsOf(all, queue) ?? Number.MAX_SAFE_INTEGER;
   const counts = shownCounts(all, queue);
-  const { ready, waiting, backoff, paused, dead } = counts;
-  return -(sort === undefined ? ready + waiting + backoff + paused + dead : counts[sort]);
+  const { ready, waiting, backoff, paused, failing, dead } = counts;
+  const backlog = ready + waiting + backoff + paused + dead;
+  if (sort === 'trouble') return -((failing + dead) * aboveEveryBacklog + backlog);
+  return -(sort === undefined ? backlog : counts[sort]);
 };
 
 const toSummary = ({ position: [, limitKey], queue, counts, override }: Row): LimitKeySummary => {

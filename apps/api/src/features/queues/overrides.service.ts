@@ -1,12 +1,16 @@
 import { Injectable } from '@nestjs/common';
 import {
+  type KeyLimitsRemoval,
   type KeyLimitsRequest,
   type KeyOverride,
   type KeyPauseRequest,
+  type KeyResumeRequest,
   type LimitKeyRequest,
   limits,
   type OverrideQuery,
   type Page,
+  type SeenOverride,
+  unseenChangeOfKey,
 } from '@spool/contracts';
 import { exceedsPerKey, longerPause, noOverride, overrideAt } from '@spool/thread-engine';
 import { Notifier } from '../../core/transaction/notifier.js';
@@ -15,7 +19,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { writeOnce } from '../../http/idempotency.js';
 import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
 import { Cursors, numberValue } from '../../shared/cursor.js';
-import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
+import { queueNotFound, refuseUnseen, SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAudit } from '../../store/access/audit-log.js';
 import { endWaitOfLane } from '../../store/claim/changed-lanes.js';
@@ -39,11 +43,21 @@ type Decide = (present: StoredOverride, nowMs: number, queue: QueueRecord) => St
 interface ChangeRequest extends LimitKeyRequest {
   /** The change is refused if it adds an override, and the queue then has more overrides than this. */
   readonly maxOverrides?: number;
+  readonly seen?: SeenOverride;
 }
+
+const ofPause = ({ seen, ...request }: KeyResumeRequest): ChangeRequest => ({
+  ...request,
+  seen: { pause: seen },
+});
+const ofLimits = ({ seen, ...request }: KeyLimitsRemoval): ChangeRequest => ({
+  ...request,
+  seen: { limits: seen },
+});
 
 /**
  * Pauses individual limit keys, or gives them their own limits (L10, L11). Every method throws `queue_not_found` for an
- * unknown queue.
+ * unknown queue, and `conflict` if the key is not as the request has `seen` it.
  */
 @Injectable()
 export class OverridesService {
@@ -58,7 +72,7 @@ export class OverridesService {
    * overrides.
    */
   pause(queueName: string, request: KeyPauseRequest, audit: AuditContext): Promise<KeyOverride> {
-    return this.respond(queueName, request, audit, (present, nowMs) => {
+    return this.respond(queueName, ofPause(request), audit, (present, nowMs) => {
       const terms = termsOf(request, audit.caller, nowMs);
       // Extending a pause keeps its start time. The reason is kept too, unless the request gives a new one.
       const pause = {
@@ -70,8 +84,8 @@ export class OverridesService {
     });
   }
 
-  resume(queueName: string, request: LimitKeyRequest, audit: AuditContext): Promise<KeyOverride> {
-    return this.respond(queueName, request, audit, (present) => ({ ...present, pause: null }));
+  resume(queueName: string, request: KeyResumeRequest, audit: AuditContext): Promise<KeyOverride> {
+    return this.respond(queueName, ofPause(request), audit, (present) => ({ ...present, pause: null }));
   }
 
   /**
@@ -80,7 +94,7 @@ export class OverridesService {
    */
   setLimits(queueName: string, request: KeyLimitsRequest, audit: AuditContext): Promise<KeyOverride> {
     const own = { maxInProgress: request.maxInProgress, rate: request.rate };
-    return this.respond(queueName, request, audit, (present, nowMs, { configuration }) => {
+    return this.respond(queueName, ofLimits(request), audit, (present, nowMs, { configuration }) => {
       if (exceedsPerKey(own, configuration.limits.perKey ?? {}) && !audit.caller.permissions.has('admin'))
         throw new SpoolError(
           'forbidden',
@@ -90,8 +104,8 @@ export class OverridesService {
     });
   }
 
-  removeLimits(queueName: string, request: LimitKeyRequest, audit: AuditContext): Promise<KeyOverride> {
-    return this.respond(queueName, request, audit, (present) => ({ ...present, limits: null }));
+  removeLimits(queueName: string, request: KeyLimitsRemoval, audit: AuditContext): Promise<KeyOverride> {
+    return this.respond(queueName, ofLimits(request), audit, (present) => ({ ...present, limits: null }));
   }
 
   /** Returns a page of the overrides in the queues that the caller may access. Throws `queue_not_found`. */
@@ -123,7 +137,7 @@ export class OverridesService {
   /** Stores and audits what `decide` makes of a key's override. Returns the override before and after the change. */
   async change(
     queueName: string,
-    { limitKey, reason, maxOverrides = limits.overrides }: ChangeRequest,
+    { limitKey, reason, maxOverrides = limits.overrides, seen = {} }: ChangeRequest,
     audit: AuditContext,
     decide: Decide,
   ): Promise<{
@@ -140,6 +154,7 @@ export class OverridesService {
         readClock(sql),
       ]);
       const before = overrideAt(stored ?? noOverride, nowMs);
+      refuseUnseen(unseenChangeOfKey(toOverrideResponse(queueName, limitKey, before), seen));
       const after = { queueId: queue.id, limitKey, ...overrideAt(decide(before, nowMs, queue), nowMs) };
       // A repeat needs the response itself, because JSON loses the infinite end of a pause.
       const response = toOverrideResponse(queueName, limitKey, after);
@@ -160,7 +175,7 @@ export class OverridesService {
 
   private async respond(
     queueName: string,
-    request: LimitKeyRequest,
+    request: ChangeRequest,
     audit: AuditContext,
     decide: Decide,
   ): Promise<KeyOverride> {

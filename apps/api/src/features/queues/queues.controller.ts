@@ -58,12 +58,12 @@ export class QueuesController {
 
   @Serves(routes.pauseQueue)
   pause({ params, body, audit }: Call<typeof routes.pauseQueue>) {
-    return this.queues.pause(params.queue, body.reason ?? null, audit);
+    return this.queues.pause(params.queue, body.reason ?? null, audit, body.seen);
   }
 
   @Serves(routes.resumeQueue)
-  resume({ params, audit }: Call<typeof routes.resumeQueue>) {
-    return this.queues.resume(params.queue, audit);
+  resume({ params, body, audit }: Call<typeof routes.resumeQueue>) {
+    return this.queues.resume(params.queue, audit, body.seen);
   }
 
   @Serves(routes.openBreaker)

@@ -6,11 +6,13 @@ import {
   mergeQueuePatch,
   type Page,
   type Queue,
-  queueConfiguration,
   type QueueConfiguration,
+  queueConfiguration,
   type QueueDetail,
   type QueueNameList,
   type QueuePatch,
+  type SeenPause,
+  unseenChangeOfPause,
 } from '@spool/contracts';
 import { readLimitUsage } from '../../core/limit-causes.js';
 import { type BreakerCommand, breakerStatusOf, commandBreaker } from '../../core/change/breakers.js';
@@ -33,7 +35,7 @@ import {
 import { Cursors, queueNameValue } from '../../shared/cursor.js';
 import { Keyring } from '../../shared/keyring.js';
 import { withPushFor, withStoredPath } from '../../shared/shown-push.js';
-import { queueNotFound } from '../../shared/spool-error.js';
+import { queueNotFound, refuseUnseen } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/access/audit-log.js';
 import { type BreakerNow, hasBreaker, readBreakers, removeBreaker } from '../../store/claim/breakers.js';
@@ -203,17 +205,17 @@ export class QueuesService {
     if (configuration.push !== null) this.notifier.notifyPush();
   }
 
-  /** Pauses a queue. After the response, no further task is dequeued from the queue (R14). Throws `queue_not_found`. */
-  async pause(name: string, reason: string | null, audit: AuditContext): Promise<Queue> {
+  /** Pauses a queue. After the response, no further task is dequeued from the queue (R14). Throws `queue_not_found`, `conflict`. */
+  async pause(name: string, reason: string | null, audit: AuditContext, seen?: SeenPause): Promise<Queue> {
     return await this.toChangedResponse(
-      await this.setPaused(name, { paused: true, reason }, audit),
+      await this.setPaused(name, { paused: true, reason }, audit, seen),
       audit.caller,
     );
   }
 
-  /** Resumes a queue. Throws `queue_not_found`. */
-  async resume(name: string, audit: AuditContext): Promise<Queue> {
-    const record = await this.setPaused(name, { paused: false, reason: null }, audit);
+  /** Resumes a queue. Throws `queue_not_found`, `conflict`. */
+  async resume(name: string, audit: AuditContext, seen?: SeenPause): Promise<Queue> {
+    const record = await this.setPaused(name, { paused: false, reason: null }, audit, seen);
     this.notifier.notifyReady(record.id, everyType);
     return await this.toChangedResponse(record, audit.caller);
   }
@@ -222,16 +224,19 @@ export class QueuesService {
     name: string,
     state: { readonly paused: boolean; readonly reason: string | null },
     audit: AuditContext,
+    seen: SeenPause,
   ): Promise<QueueRecord> {
     return writeOnce(this.database, audit, async (sql) => {
       const current = await lockQueue(sql, name);
       if (current === null) throw queueNotFound(name);
+      const { isPaused: paused, pauseReason: reason, version, updatedAtMs: updatedAt } = current;
+      refuseUnseen(unseenChangeOfPause('queue', { paused, reason, version, updatedAt }, seen));
       await storePaused(sql, current, { isPaused: state.paused, pauseReason: state.reason });
       recordAudit(sql, audit, {
         target: { type: 'queue', id: name },
         queue: name,
         reason: state.reason,
-        before: { paused: current.isPaused, reason: current.pauseReason },
+        before: { paused, reason },
         after: state,
       });
       return await readAgain(sql, name);

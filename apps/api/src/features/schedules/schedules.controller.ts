@@ -57,12 +57,12 @@ export class SchedulesController {
 
   @Serves(routes.pauseSchedule)
   pause({ params, body, audit }: Call<typeof routes.pauseSchedule>) {
-    return this.schedules.pause(params.name, body.note ?? null, audit);
+    return this.schedules.pause(params.name, body.note ?? null, audit, body.seen);
   }
 
   @Serves(routes.resumeSchedule)
-  resume({ params, audit }: Call<typeof routes.resumeSchedule>) {
-    return this.schedules.resume(params.name, audit);
+  resume({ params, body, audit }: Call<typeof routes.resumeSchedule>) {
+    return this.schedules.resume(params.name, audit, body.seen);
   }
 
   @Serves(routes.triggerSchedule)

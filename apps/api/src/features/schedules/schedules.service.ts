@@ -14,10 +14,12 @@ import {
   type QueueConfiguration,
   type Schedule,
   type ScheduleCheckRequest,
-  scheduleConfiguration,
   type ScheduleConfiguration,
+  scheduleConfiguration,
   type SchedulePatch,
   type ScheduleQuery,
+  type SeenPause,
+  unseenChangeOfPause,
 } from '@spool/contracts';
 import { issuesOfSpecs, warningsOfSpecs } from '@spool/contracts/cron';
 import { firstTimeAfterChange, scheduledThreadId } from '@spool/thread-engine';
@@ -42,7 +44,7 @@ import {
 import { Cursors, textValue } from '../../shared/cursor.js';
 import { parseExact, prepareExact } from '../../shared/exact-json.js';
 import { Refusals } from '../../shared/refusals.js';
-import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
+import { queueNotFound, SpoolError, validationFailed, refuseUnseen } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/access/audit-log.js';
 import { conflictWithDeletion } from '../../store/queues/deletion-conflicts.js';
@@ -317,19 +319,27 @@ export class SchedulesService {
   }
 
   /** Pauses a schedule. Once this returns, the schedule no longer fires. Throws `schedule_not_found`. */
-  async pause(name: string, note: string | null, audit: AuditContext): Promise<Schedule> {
-    return await this.setPaused(name, { isPaused: true, note }, audit);
+  async pause(name: string, note: string | null, audit: AuditContext, seen?: SeenPause): Promise<Schedule> {
+    return await this.setPaused(name, { isPaused: true, note }, audit, seen);
   }
 
   /** Resumes a schedule, starting with its next due time. Throws `schedule_not_found`. */
-  async resume(name: string, audit: AuditContext): Promise<Schedule> {
-    return await this.setPaused(name, { isPaused: false, note: null }, audit);
+  async resume(name: string, audit: AuditContext, seen?: SeenPause): Promise<Schedule> {
+    return await this.setPaused(name, { isPaused: false, note: null }, audit, seen);
   }
 
-  private async setPaused(name: string, state: SchedulePause, audit: AuditContext): Promise<Schedule> {
+  private async setPaused(
+    name: string,
+    state: SchedulePause,
+    audit: AuditContext,
+    seen: SeenPause,
+  ): Promise<Schedule> {
     return await this.changeOnce(audit, async (sql) => {
       const { record, queue } = await lockVisible(sql, name, audit.caller);
-      const { isPaused, note } = record;
+      const { isPaused, note, version, updatedAtMs: updatedAt } = record;
+      refuseUnseen(
+        unseenChangeOfPause('schedule', { paused: isPaused, reason: note, version, updatedAt }, seen),
+      );
       const tick = await tickWhen(sql, record, state.isPaused);
       await storeSchedulePaused(sql, record.id, { ...state, ...tick });
       recordAudit(sql, audit, {

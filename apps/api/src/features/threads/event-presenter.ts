@@ -1,6 +1,6 @@
-import type { AuditActor, ThreadEvent } from '@spool/contracts';
+import { actorOfCaller, type AuditActor, keyIdOf, type ThreadEvent } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
-import { type Caller, shownActorName, systemCaller } from '../../shared/caller.js';
+import { type Caller, shownActorName } from '../../shared/caller.js';
 import { isoTime } from '../../shared/time.js';
 import { findApiKeys } from '../../store/access/api-keys.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
@@ -8,14 +8,11 @@ import { findGone } from '../../store/retention/deleted-tasks.js';
 import type { ThreadEventRecord } from '../../store/threads/thread-events.js';
 
 const noTask = '0';
-const [ofKey, ofOperator] = ['key:', 'operator:'];
 
 /** A key that has been revoked has no name any more, so its id stands for it. */
 const actorOf = (by: string, keys: ReadonlyMap<string, { readonly name: string }>): AuditActor => {
-  if (by.startsWith(ofOperator)) return { type: 'operator', id: null, name: by.slice(ofOperator.length) };
-  if (!by.startsWith(ofKey)) return systemCaller.actor;
-  const id = by.slice(ofKey.length);
-  return { type: 'api-key', id: null, name: keys.get(id)?.name ?? id };
+  const { type, name } = actorOfCaller(by, keys.get(keyIdOf(by) ?? '')?.name);
+  return { type, id: null, name };
 };
 
 /** Reads what the responses of these events need, and returns the function that builds each. */
@@ -25,9 +22,7 @@ export const readEventPresenter = async (
   queues: ReadonlyMap<number, QueueRecord>,
   caller: Caller,
 ): Promise<(event: ThreadEventRecord) => ThreadEvent> => {
-  const keyIds = new Set(
-    events.flatMap(({ by }) => (by?.startsWith(ofKey) === true ? by.slice(ofKey.length) : [])),
-  );
+  const keyIds = new Set(events.flatMap(({ by }) => keyIdOf(by ?? '') ?? []));
   const goneIds = await findGone(
     sql,
     events.flatMap(({ taskId }) => (taskId === noTask ? [] : taskId)),

@@ -1,11 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import type {
-  HeldThreadPage,
-  HeldThreadQuery,
-  HoldRequest,
-  HoldResult,
-  ResolveRequest,
-  ThreadReleaseRequest,
+import {
+  describeCaller,
+  type HeldThreadPage,
+  type HeldThreadQuery,
+  type HoldRequest,
+  type HoldResult,
+  type ResolveRequest,
+  type ThreadReleaseRequest,
 } from '@spool/contracts';
 import { decideRequestedHold, hasExpired } from '@spool/thread-engine';
 import { deleteDeadTasks } from '../../core/change/delete.js';
@@ -263,7 +264,7 @@ const checkSeenHold = (present: HoldRecord | null, { heldAt }: ThreadReleaseRequ
   if (present === null || heldAt === undefined || heldAt === present.heldAtMs) return;
   throw new SpoolError(
     'conflict',
-    `The thread has got a new hold meanwhile, by ${present.heldBy}. Look at that hold first.`,
+    `The thread has got a new hold meanwhile, by ${describeCaller(present.heldBy)}. Look at that hold first.`,
   );
 };
 

@@ -53,6 +53,7 @@ export interface AuditedAction extends Partial<
 
 /** The filters for reading the audit log. `before` is the cursor: the last entry of the previous page. */
 export interface AuditSelection {
+  readonly id?: string | undefined;
   /** A caller's name, for example `operator:ann`. */
   readonly actor?: string | undefined;
   readonly action?: AuditAction | undefined;
@@ -155,7 +156,8 @@ export const recordAuditOfTasks = (
   });
 };
 
-const indexFor = ({ actor, action, target, queue }: AuditSelection): string => {
+const indexFor = ({ id, actor, action, target, queue }: AuditSelection): string => {
+  if (id !== undefined) return 'PRIMARY';
   if (target !== undefined) return 'audit_log_by_target';
   if (queue !== undefined) return 'audit_log_by_queue';
   if (actor !== undefined) return 'audit_log_by_actor';
@@ -164,8 +166,9 @@ const indexFor = ({ actor, action, target, queue }: AuditSelection): string => {
 
 /** The conditions on an entry `a`. Those on its time and id apply to the table `ordered`. */
 export const conditionsOf = (selection: AuditSelection, ordered = 'a'): Condition[] => {
-  const { actor, action, target, queue, from, to, before } = selection;
+  const { id, actor, action, target, queue, from, to, before } = selection;
   const conditions: Condition[] = [];
+  if (id !== undefined) conditions.push(['a.id = ?', BigInt(id)]);
   if (target !== undefined) conditions.push(['a.target = ?', Buffer.from(target, 'utf8')]);
   if (queue !== undefined)
     conditions.push(['a.queue = ? AND CAST(a.queue AS BINARY) = ?', queue, Buffer.from(queue)]);

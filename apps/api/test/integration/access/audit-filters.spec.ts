@@ -41,3 +41,26 @@ describe('The filters of the audit log', () => {
     expect(await targetsFor({ target })).toEqual(found);
   });
 });
+
+describe('The audit log', () => {
+  it('finds one of two keys of a name, as the list writes it', async () => {
+    const { apiKeys } = new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
+    const create = () => apiKeys.create({ name: 'twin (eu)', scopes: ['admin'] });
+    const [first, second] = [await create(), await create()];
+    await new TaskCalls(spool.callWith(first.key)).putQueue('of-first');
+    await new TaskCalls(spool.callWith(second.key)).putQueue('of-second');
+
+    for (const text of [`key twin (eu) (${first.id})`, `twin (eu) (${first.id})`]) {
+      expect(await targetsFor({ actor: text })).toEqual(['queue:of-first']);
+      expect(await targetsFor({ target: text })).toEqual([`api-key:${first.id}`]);
+    }
+    expect(await targetsFor({ actor: 'key twin (eu)' })).toEqual(['queue:of-second', 'queue:of-first']);
+  });
+
+  it('finds an entry by its id', async () => {
+    const { items } = await here.read(pageOf(auditEntry), '/v1/audit?target=queue:mail');
+    expect(await targetsFor({ id: items[0].id })).toEqual(['queue:mail']);
+    expect(await targetsFor({ id: items[0].id, target: 'orders' })).toEqual([]);
+    expect(await targetsFor({ id: '999999999' })).toEqual([]);
+  });
+});

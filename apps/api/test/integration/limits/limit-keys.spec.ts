@@ -185,3 +185,18 @@ describe('The list of limit keys', () => {
     expect(await count(4)).toMatchObject({ enqueued: 5, isComplete: false });
   });
 });
+
+it('The sort `trouble` puts failing and dead keys before a backlog', async () => {
+  const queue = await here.makeQueue(slowRetries);
+  for (const [limitKey, maxAttempts] of [
+    ['failing', 2],
+    ['dead', 1],
+  ]) {
+    await here.enqueue(queue, { limitKey, maxAttempts });
+    await here.fail([await here.takeOne(queue)]);
+  }
+  await here.enqueueBatch(queue, [...repeat(3, { limitKey: 'busy' }), ...repeat(2, { limitKey: 'a' })]);
+
+  expect(await keysOf({ queue })).toEqual(['busy', 'a', 'dead', 'failing']);
+  expect(await keysOf({ queue, sort: 'trouble' })).toEqual(['dead', 'failing', 'busy', 'a']);
+});

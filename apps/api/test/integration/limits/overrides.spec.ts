@@ -255,10 +255,11 @@ describe('Overrides', () => {
   it('are in the audit log', async () => {
     const queue = await makeQueue();
     const paused = await change(queue, 'pause', { reason: 'floods' });
+    const { setByName: _setByName, ...stored } = paused.pause;
     expect((await here.call('GET', `/v1/activity?queue=${queue}`)).body.items[0]).toMatchObject({
       action: 'limit-key.pause',
       reason: 'floods',
-      after: paused,
+      after: { ...paused, pause: stored },
     });
   });
 

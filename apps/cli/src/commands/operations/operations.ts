@@ -4,24 +4,25 @@ import {
   counted,
   currentPhrases,
   describeAllClear,
+  describeCaller,
   describePassing,
   describeUndoEffects,
-  operationAction,
-  operationOutcome,
-  operationState,
   passingTasksOf,
   reasonOfWait,
-  traitsOf,
-  unitOf,
   type Operation,
+  operationAction,
   type OperationAction,
   type OperationAfterCommand,
   type OperationDetail,
+  operationOutcome,
   type OperationOutcome,
   type OperationState,
+  operationState,
   type OperationTask,
   type PassingTasks,
   type RepeatedFailure,
+  traitsOf,
+  unitOf,
 } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import { listCommand, printList, subcommand, type PagingOptions } from '../../arguments.js';
@@ -78,7 +79,7 @@ const operationColumns: readonly Column<Operation>[] = [
       truncate(formatError(firstError.type, firstError.headline ?? firstError.message), textColumns),
   },
   { title: 'CREATED', value: ({ createdAt }) => formatTime(createdAt) },
-  { title: 'BY', value: ({ createdBy }) => createdBy },
+  { title: 'BY', value: ({ createdBy, createdByName }) => describeCaller(createdBy, createdByName) },
   { title: 'FILTER', value: ({ filter }) => describeFilter(filter) },
 ];
 
@@ -158,7 +159,10 @@ const showOperation = async (context: CommandContext, operation: OperationDetail
     ...(operation.canaryPerGroup === undefined
       ? []
       : [['canary per group', operation.canaryPerGroup] as const]),
-    ['created', `${formatTime(operation.createdAt)} by ${operation.createdBy}`],
+    [
+      'created',
+      `${formatTime(operation.createdAt)} by ${describeCaller(operation.createdBy, operation.createdByName)}`,
+    ],
     ['finished', formatTime(operation.finishedAt)],
     ['verified', formatTime(operation.verifiedAt)],
     ...failures.map(({ code, count }) => [code, count] as const),

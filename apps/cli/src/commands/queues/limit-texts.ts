@@ -1,4 +1,4 @@
-import type { KeyOverride, OverrideTerms, QueueLimits } from '@spool/contracts';
+import { describeCaller, type KeyOverride, type OverrideTerms, type QueueLimits } from '@spool/contracts';
 import { formatDuration, formatTime } from '../../terminal.js';
 
 type Limit = Pick<QueueLimits, 'maxInProgress' | 'rate'>;
@@ -27,8 +27,8 @@ export const describeAfterwards = ({ limits }: KeyOverride, ofQueue: QueueLimits
     : `, then ${describePerKey(ofQueue.perKey)}`;
 
 /** Says who set a pause or a limit, until when, and why: `by key:3 until 2026-11-30 01:02:03 (an outage)`. */
-export const describeTerms = ({ setBy, until, reason }: OverrideTerms): string =>
-  `by ${setBy}${until === null ? '' : ` until ${formatTime(until)}`}${reason ? ` (${reason})` : ''}`;
+export const describeTerms = ({ setBy, setByName, until, reason }: OverrideTerms): string =>
+  `by ${describeCaller(setBy, setByName)}${until === null ? '' : ` until ${formatTime(until)}`}${reason ? ` (${reason})` : ''}`;
 
 /** Describes the state of a key, so that it can follow the word "is". */
 export const describeOverride = ({ pause, limits }: KeyOverride): string =>

@@ -1,5 +1,5 @@
 import type { SpoolClient } from '@spool/client';
-import type { KeyOverride, OverrideTerms, QueueLimits } from '@spool/contracts';
+import { describeCaller, type KeyOverride, type OverrideTerms, type QueueLimits } from '@spool/contracts';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import {
   durationArgument,
@@ -65,7 +65,10 @@ const columnsOf = (limitsByQueue: ReadonlyMap<string, QueueLimits | undefined>):
         endOf(override.limits) +
         describeAfterwards(override, limitsByQueue.get(override.queue)),
   },
-  { title: 'BY', value: (override) => ofBothParts(override, ({ setBy }) => setBy) },
+  {
+    title: 'BY',
+    value: (override) => ofBothParts(override, ({ setBy, setByName }) => describeCaller(setBy, setByName)),
+  },
   { title: 'REASON', value: (override) => ofBothParts(override, ({ reason }) => reason ?? '') },
 ];
 

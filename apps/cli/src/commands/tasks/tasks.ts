@@ -1,20 +1,21 @@
 import { SpoolProblem } from '@spool/client';
 import {
-  counted,
-  describeTasksAhead,
-  errorSummary,
-  limits,
-  taskPhase,
-  taskState,
   type Cause,
   type ChainStep,
+  counted,
+  describeActor,
+  describeTasksAhead,
+  errorSummary,
   type Explanation,
+  limits,
   type NextStep,
   type PayloadEdit,
   type TaskAttempt,
   type TaskDetail,
   type TaskPhase,
+  taskPhase,
   type TaskState,
+  taskState,
   type TaskSummary,
 } from '@spool/contracts';
 import { Option, type Command } from 'commander';
@@ -79,7 +80,7 @@ const attemptColumns: readonly Column<TaskAttempt>[] = [
 
 const describeEdit = ({ at, actor, reason, hasHiddenChange }: PayloadEdit): string => {
   const hidden = hasHiddenChange ? ', including a hidden value' : '';
-  return `${formatTime(at)} by ${actor.type === 'api-key' ? 'key ' : ''}${actor.name}${hidden}${reason === null ? '' : `: ${reason}`}`;
+  return `${formatTime(at)} by ${describeActor(actor)}${hidden}${reason === null ? '' : `: ${reason}`}`;
 };
 
 /** Prints a task with its payload and its attempts. */

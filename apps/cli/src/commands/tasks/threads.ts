@@ -1,5 +1,6 @@
 import { SpoolProblem, type ThreadView } from '@spool/client';
 import {
+  describeCaller,
   describeNextOfThread,
   describeWaitingHead,
   entriesOf,
@@ -64,7 +65,7 @@ const holdColumns: readonly Column<HeldThread>[] = [
   { title: 'OF QUEUE', value: ({ queue }) => queue },
   { title: 'SIZE', value: ({ size }) => size, align: 'right' },
   { title: 'HELD', value: ({ heldAt }) => formatTime(heldAt) },
-  { title: 'BY', value: ({ heldBy }) => heldBy },
+  { title: 'BY', value: ({ heldBy, heldByName }) => describeCaller(heldBy, heldByName) },
   { title: 'UNTIL', value: ({ until }) => formatTime(until) },
   { title: 'REASON', value: describeHold },
 ];
@@ -198,9 +199,9 @@ const readHold = (
 ): Promise<ThreadHold | null | undefined> =>
   readStrip(context, id, scope).then((strip) => strip && strip.hold);
 
-const describeHeld = ({ deadTaskId, deadTaskGone, heldBy, reason, until }: ThreadHold): string =>
+const describeHeld = ({ deadTaskId, deadTaskGone, heldBy, heldByName, reason, until }: ThreadHold): string =>
   deadTaskId === undefined
-    ? `by ${heldBy}: ${reason}${until === null ? '' : `; it ends at ${formatTime(until)}`}`
+    ? `by ${describeCaller(heldBy, heldByName)}: ${reason}${until === null ? '' : `; it ends at ${formatTime(until)}`}`
     : `${untilResolvedText} ${deadTaskId}${deadTaskGone === true ? `. ${goneDeadTaskText}` : ''}`;
 
 const describeTerms = ({ heldBy, until, reason }: ThreadHold): string =>
