@@ -107,6 +107,19 @@ describe('The command line', () => {
   });
 });
 
+it('A search shows what it selects of an error, and a preview names its limit keys', async () => {
+  const queue = await calls.makeQueue();
+  for (const limitKey of ['acme', 'globex'])
+    await makeDead(calls, queue, [{ limitKey }], { error: { message: `No seats in "${limitKey}"` } });
+  const groups = async (word) => (await cli.run(['dead', 'groups', '-q', queue, '--search', word])).stdout;
+  expect(await groups('acme')).toMatch(/1 of 2.*No seats in "acme"/s);
+  const [{ group }] = (await cli.json('dead', 'groups', '-q', queue)).items;
+  await spool.call('PATCH', `/v1/dead-tasks/groups/${group}`, { status: 'open', note: 'JIRA-7' });
+  expect(await groups('JIRA-7')).toMatch(/0 of 2.*found by its note/s);
+  const { stderr } = await cli.run(['dead', 'delete', '-q', queue, '--dry-run']);
+  expect(stderr).toContain('Limit keys: acme (1), globex (1).');
+});
+
 it('An export names the time with which a deletion leaves out later deaths', async () => {
   const queue = await calls.makeQueue();
   await makeDead(calls, queue, repeat(2));
