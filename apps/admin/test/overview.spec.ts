@@ -60,8 +60,8 @@ describe('the overview', () => {
     expect(text).toContain('Answered 503\nAn error is rising · 3 dead tasks · HTTP_503');
     expect(await health.getByRole('heading', { level: 3 }).allInnerTexts()).toEqual([
       'unserved',
-      'failing',
       'hung',
+      'failing',
       'quiet',
     ]);
     await health.getByText(`Thread customer-42 is blocked by task ${holder} on worker-hung`).click();

@@ -59,7 +59,18 @@ const Failures = ({ worker: { workerId, queues, failed = 0 } }: WorkerProps) => 
   );
 };
 
-const isAbsent = ({ presentIn }: Worker): boolean => presentIn?.length === 0;
+type Presence = Pick<Worker, 'presentIn'>;
+
+const isAbsent = ({ presentIn }: Presence): boolean => presentIn?.length === 0;
+
+const Idle = (worker: Presence) =>
+  isAbsent(worker) ? (
+    <strong title="This worker runs no task, and has not asked for one for at least half a minute">
+      absent
+    </strong>
+  ) : (
+    <span className="faint">0</span>
+  );
 
 /** The queues that count the worker, or those that it has left if there are none. */
 const queuesOf = (worker: Worker): string[] =>
@@ -67,13 +78,6 @@ const queuesOf = (worker: Worker): string[] =>
 
 export const workerColumns: readonly Column<Worker>[] = [
   nameColumn('Worker', ({ workerId }) => workerId, { hasOwnLineOnPhone: true }),
-  {
-    name: 'State',
-    meaning:
-      'A worker is present while it runs tasks, and for about half a minute after it last asked for tasks.',
-    width: 72,
-    cell: (worker) => (isAbsent(worker) ? <strong>absent</strong> : <span className="faint">present</span>),
-  },
   nameListColumn('Queues', queuesOf, {
     wishedWidth: 400,
     cell: (worker) => <NameList names={queuesOf(worker)} render={(queue) => <QueueLink queue={queue} />} />,
@@ -82,9 +86,9 @@ export const workerColumns: readonly Column<Worker>[] = [
     name: 'Running',
     width: 72,
     align: 'end',
-    cell: ({ workerId, leases }) =>
+    cell: ({ workerId, leases, presentIn }) =>
       leases === 0 ? (
-        <span className="faint">0</span>
+        <Idle presentIn={presentIn} />
       ) : (
         <Link
           to="/tasks"
