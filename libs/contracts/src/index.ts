@@ -22,6 +22,7 @@ export * from './idempotency-key.js';
 export * from './join.js';
 export * from './join-text.js';
 export * from './json.js';
+export * from './key-limits.js';
 export * from './lease.js';
 export * from './limit-key.js';
 export * from './limits.js';

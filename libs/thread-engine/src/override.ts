@@ -1,5 +1,5 @@
 /** An override pauses one limit key of a queue, or gives that key its own limits (L10, L11). */
-import type { Limit, Rate } from './limit.js';
+import type { Limit } from './limit.js';
 
 /** One part of an override: a pause or custom limits. `untilMs` is Infinity if the part lasts until it is removed. */
 export interface OverridePart {
@@ -58,14 +58,3 @@ export const pauseAfterWorker = <Pause extends OverridePart>(
   const isWorthStoring = untilMs - present.untilMs >= Math.max(shortestExtensionMs, (untilMs - nowMs) / 10);
   return isWorthStoring ? { ...present, untilMs } : present;
 };
-
-/** Whether the first rate allows more tasks than the second, either on average or within the second rate's window. */
-const isFaster = (rate: Rate, { tasks, perMs, burst }: Rate): boolean => {
-  const inPeriod = (rate.tasks * perMs) / rate.perMs;
-  return inPeriod > tasks || inPeriod + rate.burst > tasks + burst;
-};
-
-/** Whether a key's own limits allow more than `perKey` does. */
-export const exceedsPerKey = (own: Limit, perKey: Limit): boolean =>
-  (own.maxInProgress ?? 0) > (perKey.maxInProgress ?? Infinity) ||
-  (own.rate !== undefined && perKey.rate !== undefined && isFaster(own.rate, perKey.rate));

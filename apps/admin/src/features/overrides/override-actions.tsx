@@ -1,5 +1,4 @@
-import type { KeyOverride, QueueLimits } from '@spool/contracts';
-import { exceedsPerKey } from '@spool/thread-engine';
+import { exceedsPerKey, type KeyOverride, type QueueLimits } from '@spool/contracts';
 import { useRemoveKeyLimits, useSetKeyLimits } from '../../api/overrides.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, type ActionButtonProps } from '../../ui/buttons/buttons.js';

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
+  exceedsPerKey,
   type KeyLimitsRemoval,
   type KeyLimitsRequest,
   type KeyOverride,
@@ -12,7 +13,7 @@ import {
   type SeenOverride,
   unseenChangeOfKey,
 } from '@spool/contracts';
-import { exceedsPerKey, longerPause, noOverride, overrideAt } from '@spool/thread-engine';
+import { longerPause, noOverride, overrideAt } from '@spool/thread-engine';
 import { Notifier } from '../../core/transaction/notifier.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';

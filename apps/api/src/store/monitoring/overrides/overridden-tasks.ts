@@ -3,8 +3,8 @@
  * limit key, or gives the key limits no higher than the queue's `perKey`. Such limits hold back only the tasks beyond
  * the key's room, which is its free slots and tokens. Queues without overrides are not queried.
  */
-import { batchesWithin } from '@spool/contracts';
-import { allowanceOf, compareTaskIds, exceedsPerKey, overrideAt } from '@spool/thread-engine';
+import { batchesWithin, exceedsPerKey } from '@spool/contracts';
+import { allowanceOf, compareTaskIds, overrideAt } from '@spool/thread-engine';
 import type { Sql } from '../../../database/pipelined-session.js';
 import { indexBy } from '../../../shared/collections.js';
 import {
