@@ -47,6 +47,16 @@ describe('An entry of the activity', () => {
     expect(phraseOf(given, true)).toBe(phrase);
   });
 
+  it('is one change for a schedule that came from a queue which the operator cannot read', () => {
+    const states = {
+      before: { queue: '(hidden)' },
+      after: { queue: 'orders', overlap: 'skip', jitterMs: 0 },
+    };
+    expect(detailOf(entry('schedule.patch', 'schedule:report', states))).toBe(
+      'moved here from a queue that you cannot read',
+    );
+  });
+
   it('names three changed settings, with their units', () => {
     const before = { maxAttempts: 5, keepaliveTimeoutMs: 30_000, lookahead: 0, a: 1, same: 1 };
     const after = { maxAttempts: 9, keepaliveTimeoutMs: 120_000, lookahead: 4, a: 2, same: 1 };

@@ -4,6 +4,7 @@ import {
   type AuditAction,
   type AuditEntry,
   counted,
+  hiddenValue,
   type OperationAction,
   operationAction,
 } from '@spool/contracts';
@@ -135,6 +136,8 @@ export const detailOf = ({ action, reason, before, after }: AuditEntry): string 
   const said = reason ?? (action === 'thread.hold' ? after?.['reason'] : note);
   if (typeof said === 'string' && said !== '') return `“${said}”`;
   if (!changesSettings(action) || before === null) return null;
+  // The entry hides all earlier settings of a schedule that came from a foreign queue, so none can be compared.
+  if (before['queue'] === hiddenValue) return 'moved here from a queue that you cannot read';
   const changes = diffStates(before, after, action).map(inPlainWords).map(describeChange);
   const rest = changes.length > maxChanges ? [`and ${changes.length - maxChanges} more`] : [];
   return [...changes.slice(0, maxChanges), ...rest].join('; ') || null;
