@@ -52,6 +52,17 @@ describe('A word that is a whole thread id or limit key', () => {
     await expectRowCount(page, table, 2);
   });
 
+  it('still opens the task that has the same number as its id', async () => {
+    const queue = await calls.makeQueue();
+    const { id } = await calls.enqueue(queue);
+    await calls.enqueue(queue, { threadId: id });
+    const page = await stage.open('/tasks');
+    await page.getByRole('textbox', { name: 'Filter tasks' }).fill(id);
+    await page.keyboard.press('Enter');
+    await expectShown(button(page, `Remove thread:${id}`));
+    await expectShown(page.getByRole('complementary', { name: `Task ${id}` }));
+  });
+
   it('narrows a preview before it can start, and a widened word stays wide there', async () => {
     const queue = await makeTenants();
     const page = await stage.open('/operations');

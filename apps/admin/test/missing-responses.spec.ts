@@ -187,7 +187,7 @@ const pages: Readonly<Record<string, readonly string[]>> = {
     'tasks/{restarted}/explain',
     'tasks/{restart}',
   ],
-  '/limit-keys': ['api-keys', 'limit-keys'],
+  '/limit-keys': ['limit-keys'],
   '/threads': ['thread-strips'],
   '/threads?show=held': ['thread-holds', 'thread-strips'],
   '/threads/line?threadId=customer-42': [

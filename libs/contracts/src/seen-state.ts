@@ -13,7 +13,10 @@ const terms = {
   setBy: text,
   setByName: text.optional().describe('Spool does not compare it.'),
   reason: text.nullable(),
-  until: timestampIn.nullable().optional().describe('Leave it out if workers may extend the pause.'),
+  until: timestampIn
+    .nullable()
+    .optional()
+    .describe('Leave it out if workers may extend the pause. It must then still have an end.'),
 };
 
 export const seenKeyPause = z
@@ -85,7 +88,10 @@ export const unseenChangeOfKey = (
   { pause, limits: own }: Readonly<Record<'pause' | 'limits', Terms>>,
   seen: SeenOverride,
 ): string | null => {
-  if (!areSeenTerms(pause, seen.pause))
+  // A worker only moves the end of a pause. Whoever has removed the end has decided something new.
+  const hasLostEnd =
+    seen.pause?.since !== undefined && seen.pause.until === undefined && pause?.until === null;
+  if (hasLostEnd || !areSeenTerms(pause, seen.pause))
     return pause === null
       ? 'The pause of the key has ended meanwhile.'
       : `The key has got a new pause meanwhile${quoted(pause.reason)}.`;

@@ -1,4 +1,4 @@
-import { compileFilter, type FilterPart, formatFilter } from '@spool/contracts';
+import { compileFilter, type FilterPart, formatFilter, taskId } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { client } from './client.js';
 
@@ -11,6 +11,8 @@ export type SearchedList =
 export interface Narrowing {
   readonly term: FilterPart;
   readonly q: string;
+  /** The task whose id is the whole search. The term hides it, so the page opens it. */
+  readonly taskId?: string | undefined;
 }
 
 /** The terms that the words of a search may be. A thread goes before a limit key. */
@@ -31,12 +33,23 @@ const findsTask = async (list: SearchedList, q: string, signal: AbortSignal): Pr
   return items.length > 0;
 };
 
+const findTaskId = async ({ term, q }: Narrowing, signal: AbortSignal): Promise<string | undefined> => {
+  if (q !== formatFilter([term]) || !taskId.safeParse(term.value).success) return undefined;
+  const { items } = await client.search.tasks({ q: term.value, limit: 1 }, { signal });
+  return items.find(({ id }) => id === term.value)?.id;
+};
+
 /** The first narrowing for which the list has a task, or null. It is not live, so that no search changes later. */
 export const useNarrowing = (list: SearchedList, narrowings: readonly Narrowing[]) =>
   useQuery({
     queryKey: ['search', 'narrowing', list, narrowings],
     queryFn: async ({ signal }) => {
-      for (const narrowing of narrowings) if (await findsTask(list, narrowing.q, signal)) return narrowing;
+      for (const narrowing of narrowings)
+        if (await findsTask(list, narrowing.q, signal))
+          return {
+            ...narrowing,
+            taskId: list.of === 'tasks' ? await findTaskId(narrowing, signal) : undefined,
+          };
       return null;
     },
     enabled: narrowings.length > 0,

@@ -53,7 +53,10 @@ export type ShownPause = Pick<KeyOverride, 'queue' | 'pause'>;
 
 /** Workers move the end of their pause all the time, which must not keep an operator from changing it. */
 const seenOf = (pause: OverrideTerms | null) =>
-  pause && { ...pause, until: keyIdOf(pause.setBy) === undefined ? pause.until : undefined };
+  pause && {
+    ...pause,
+    until: keyIdOf(pause.setBy) === undefined || pause.until === null ? pause.until : undefined,
+  };
 
 /** Changes a key in each of several queues, of which some may refuse. In turn, so that only one answer can be missing. */
 const changeInEach = async (

@@ -41,7 +41,12 @@ const useExactTerms = ({ list, parts, terms, addressOf }: Searched) => {
   // A word that is removed and typed again is decided again.
   const hasRemoved = formatFilter(decided) !== terms;
   const apply = useCallbackRef(() =>
-    found ? show(addressOf(found.q), [...decided, found.term]) : show({}, decided),
+    found
+      ? show({ ...addressOf(found.q), ...(found.taskId !== undefined && { open: found.taskId }) }, [
+          ...decided,
+          found.term,
+        ])
+      : show({}, decided),
   );
   useEffect(() => {
     if (found || hasRemoved) apply();

@@ -94,7 +94,7 @@ export const useDownload = (selected: NewOperation) => {
 const refusalOf = ({ filter: { ids = [] } }: NewOperation, { total }: OperationPreview): string | null => {
   if (total === 0) return 'The filter matches no dead task.';
   if (total > limits.batchItems)
-    return `This page downloads ${formatCount(limits.batchItems)} tasks at most. Narrow the filter, or use Export on the page Dead tasks.`;
+    return `This page downloads ${formatCount(limits.batchItems)} tasks at most. Narrow the filter. Or choose an end time, and use Export on the page Dead tasks before you delete.`;
   return ids.length > limits.exportIds ? `An export takes ${limits.exportIds} selected tasks at most.` : null;
 };
 
@@ -104,7 +104,7 @@ const describeFile = (tasks: readonly ListedTask[]): string => {
     redacted === 0
       ? 'No value was redacted.'
       : `The file lacks the hidden values of ${counted(redacted, 'task')}, which read ${redactionMark}.`;
-  return `The deletion takes only the ${counted(tasks.length, 'task')} of the file. ${hidden} Check that your browser has saved the file.`;
+  return `The deletion takes only tasks of the file, which has ${counted(tasks.length, 'task')}. ${hidden} Check that your browser has saved the file.`;
 };
 
 interface DownloadActionProps {

@@ -18,6 +18,7 @@ describe('A change of a key that names what it saw', () => {
     ['reason', () => own(), { reason: 'LEGAL HOLD', forMs: hourMs }],
     ['author', colleague, { forMs: hourMs }],
     ['end', () => own(), {}],
+    ['kind of end', () => own(), {}],
   ])('leaves a second pause with another %s', async (what, clientOf, request) => {
     const [queue, { overrides }] = [await here.makeQueue(), own()];
     const { pause } = await overrides.pause(queue, 'acme', { reason: 'down', forMs: hourMs, seen: null });
