@@ -58,6 +58,7 @@ export const healthProblem = z.object({
   queue: queueName,
   subject: healthProblemSubject,
   taskId: taskId.nullable().describe('The task to look at first. Null if no single task stands out.'),
+  deadTaskId: taskId.optional().describe('The dead task of a `dead-tasks` problem, if it has only one.'),
   message: z
     .string()
     .describe(

@@ -3,11 +3,13 @@ import type { LinkProps } from '@tanstack/react-router';
 
 /** The page that shows what has a problem. */
 export const targetOf = (problem: HealthProblem): Pick<LinkProps, 'to' | 'params' | 'search'> => {
-  const { kind, subject, queue, taskId } = problem;
+  const { kind, subject, queue, deadTaskId } = problem;
   if (kind === 'held-threads') return { to: '/threads', search: { queue, show: 'held' } };
   if (kind === 'expired-tasks') return { to: '/tasks', search: { q: `queue:${queue} state:expired` } };
   if (hasDeadTasks(problem))
-    return taskId === null ? { to: '/dlq', search: { queue } } : { to: '/tasks/$taskId', params: { taskId } };
+    return deadTaskId === undefined
+      ? { to: '/dlq', search: { queue } }
+      : { to: '/tasks/$taskId', params: { taskId: deadTaskId } };
   switch (subject.type) {
     case 'operation':
       return { to: '/operations/$operationId', params: { operationId: subject.id } };

@@ -93,8 +93,8 @@ const withQuery = (path: string, query: Record<string, string>): string =>
 /** The page of the console that shows an alert. */
 const pathOf = ({ kind, queue, problems }: NewsItem): string => {
   const [first] = problems;
-  const loneDeadId = problems.find((problem) => problem.kind === 'dead-tasks')?.taskId ?? null;
-  if (loneDeadId !== null) return `/tasks/${loneDeadId}`;
+  const loneDeadId = problems.find((problem) => problem.kind === 'dead-tasks')?.deadTaskId;
+  if (loneDeadId !== undefined) return `/tasks/${loneDeadId}`;
   if (kind === 'dead-tasks' && first?.numbers['deadTasks'] !== 0)
     return withQuery('/dlq', { queue, view: 'tasks' });
   if (kind === 'held-threads') return withQuery('/threads', { queue, show: 'held' });

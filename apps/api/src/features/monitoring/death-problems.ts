@@ -104,7 +104,7 @@ export const findDeadTasks: Check = ({ queues, nowMs }) =>
       error,
       numbers: { deadTasks: deadToLookAt },
     };
-    return { ...ofDeaths(queue, oldestDeadAtMs ?? nowMs, deaths), taskId: queue.loneDeadId ?? null };
+    return { ...ofDeaths(queue, oldestDeadAtMs ?? nowMs, deaths), deadTaskId: queue.loneDeadId };
   });
 
 /**

@@ -51,8 +51,9 @@ describe('L12: a worker that pauses the key of its task', () => {
       changed: true,
     });
     expect(Date.parse(stored.until) - Date.parse(stored.since)).toBe(minuteMs);
+    const { setByName: _name, ...audited } = stored;
     expect(await auditOf(queue)).toMatchObject([
-      { reason: 'HTTP 429', after: { limitKey: 'a', pause: stored } },
+      { reason: 'HTTP 429', after: { limitKey: 'a', pause: audited } },
     ]);
     expect(await here.release(tasks)).toMatchObject([{ status: 'ok' }]);
     const [, free] = await here.enqueueBatch(queue, [{ limitKey: 'a' }, { limitKey: 'b' }]);
