@@ -349,6 +349,7 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
   listActivity: { query: { queue: 'orders', ...paged } },
   listAudit: {
     query: {
+      id: '1',
       actor: 'operator:admin',
       action: 'queue.put',
       actions: 'queue.put,queue.patch',
